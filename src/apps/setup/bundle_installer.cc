@@ -27,9 +27,10 @@ constexpr char kAuthUnit[] = "lockstep-auth";
 
 std::string AuthPath(const char* name) { return fmt::format("{}/{}", kAuthDataDirectory, name); }
 
-// A store in etcd leaves only its contents file here.
+// A store that has moved leaves only its contents file here.
 bool LacksAuthStore(const HostBundle& bundle) {
-  return bundle.RunsAuth() && !PathExists(AuthPath("auth.db")) && !PathExists(AuthPath("contents"));
+  return bundle.auth == BundledAuth::kInFile && !PathExists(AuthPath("auth.db")) &&
+         !PathExists(AuthPath("contents"));
 }
 
 bool IsActive(const char* unit) {
@@ -67,7 +68,7 @@ Result<TextsByName> CheckInstallation(const InstallOptions& options, const HostB
   }
   if (!options.skips_start && LacksAuthStore(bundle)) {
     LOCKSTEP_RETURN_IF_ERROR(CheckClusterIsNew(config));
-    const std::string& key = bundle.files.at("auth-master.key");
+    const std::string& key = bundle.files.at(kBundledMasterKey);
     if (ReadExactly(AuthPath("master.key")).value_or(key) != key) {
       return Error(StatusCode::kInvalidArgument, AuthPath("auth.db") + " is missing: restore it");
     }
@@ -96,7 +97,7 @@ Status InstallFile(const BundleFile& file, const std::string& bytes, const std::
 // The record is written last. After an interruption, the files that were written equal the bundle's.
 Status InstallFiles(const HostBundle& bundle, TextsByName record) {
   for (const BundleFile& file : kBundleFiles) {
-    if (!file.is_for_auth || bundle.RunsAuth()) {
+    if (bundle.Has(file)) {
       const std::string& bytes = bundle.files.at(file.name);
       LOCKSTEP_RETURN_IF_ERROR(InstallFile(file, bytes, record[file.destination]));
       record[file.destination] = ChecksumOf(bytes);
@@ -112,11 +113,18 @@ Status InstallFiles(const HostBundle& bundle, TextsByName record) {
 }
 
 Status PrepareAuthStore(const HostBundle& bundle) {
+  // The service imports the first records only into a log that has never had any.
+  if (bundle.auth == BundledAuth::kInLog && !PathExists(AuthPath("master.key"))) {
+    LOCKSTEP_RETURN_IF_ERROR(PlaceFile(AuthPath(kBundledFirstRecords),
+                                       bundle.files.at(kBundledFirstRecords), kAuthUser, 0600));
+    LOCKSTEP_RETURN_IF_ERROR(
+        PlaceFile(AuthPath("master.key"), bundle.files.at(kBundledMasterKey), kAuthUser, 0600));
+  }
   if (!LacksAuthStore(bundle)) {
     return ChownTreeToOwner(kAuthDataDirectory);  // root may have restored the store
   }
   LOCKSTEP_RETURN_IF_ERROR(
-      PlaceFile(AuthPath("master.key"), bundle.files.at("auth-master.key"), kAuthUser, 0600));
+      PlaceFile(AuthPath("master.key"), bundle.files.at(kBundledMasterKey), kAuthUser, 0600));
   return PlaceFile(AuthPath("auth.db"), bundle.files.at("auth.db"), kAuthUser, 0600);
 }
 

@@ -45,6 +45,17 @@ std::string InternalAddressesOf(const ClusterPlan& plan) {
   return list;
 }
 
+// The host's own service comes first, so that the loss of another host does not affect its keys.
+std::string AuthServicesOf(const ClusterPlan& plan, const PlannedHost& own) {
+  std::string list = own.Url("https", kAuthPort);
+  for (const PlannedHost& host : plan.hosts) {
+    if (host.member != own.member) {
+      list += "," + host.Url("https", kAuthPort);
+    }
+  }
+  return list;
+}
+
 }  // namespace
 
 std::string NodeSettingsText(const ClusterPlan& plan, const PlannedHost& own) {
@@ -73,6 +84,10 @@ unread_mib = 96
 disk_reserve_mib = 1024
 share_market_streams = true
 
+[timelines]
+close_markets = true
+detect_copies = true
+
 [tls]
 certificate = "/etc/lockstep/chain.pem"
 key = "/etc/lockstep/key.pem"
@@ -87,8 +102,7 @@ member = {}
 file_sync = 1
 )",
       own.Role(), plan.options.name, kRestPort, kBinaryPort, InternalAddressesOf(plan),
-      plan.hosts.front().Url("https", kAuthPort),
-      own.IsStandby() ? "\"standby\"" : std::to_string(own.member));
+      AuthServicesOf(plan, own), own.IsStandby() ? "\"standby\"" : std::to_string(own.member));
   for (const PlannedHost& host : plan.hosts) {
     text += fmt::format(
         R"(
@@ -172,9 +186,11 @@ table inet lockstep {
 std::string PrometheusText(const ClusterPlan& plan) {
   std::vector<std::string> members;
   std::vector<std::string> standbys;
+  std::vector<std::string> services;
   std::vector<std::string> machines;
   for (const PlannedHost& host : plan.hosts) {
     (host.IsStandby() ? standbys : members).push_back(host.Url("", kRestPort));
+    services.push_back(host.Url("", kAuthPort));
     machines.push_back(host.Url("", kNodeExporterPort));
   }
   return R"(# Copy this file to /etc/prometheus, with ca.pem and /usr/share/doc/lockstep/deploy/alerts.yml.
@@ -191,8 +207,19 @@ alerting:
 scrape_configs:
 )" + ScrapeJob("lockstep", members, plan.options.name, true) +
          ScrapeJob("lockstep-standby", standbys, plan.options.name, true) +
-         ScrapeJob("lockstep-services", {plan.hosts.front().Url("", kAuthPort)}, "", true) +
+         ScrapeJob("lockstep-services", services, "", true) +
          ScrapeJob("machines", machines, "", false);
+}
+
+std::string AuthHomeText(const ClusterPlan& plan) {
+  std::vector<std::string> nodes;
+  nodes.reserve(plan.hosts.size());
+  for (const PlannedHost& host : plan.hosts) {
+    nodes.push_back(fmt::format("{}:{}", host.tunnel_address, kMemberHttpPort));
+  }
+  return fmt::format(
+      "LOCKSTEP_AUTH_HOME={}\nLOCKSTEP_AUTH_HOME_SECRET=/etc/lockstep/auth-feed.secret\n",
+      fmt::join(nodes, ","));
 }
 
 std::string NodeDropIn() {
@@ -234,6 +261,7 @@ ExecStopPost=-/usr/sbin/nft -f /etc/lockstep/firewall.nft
 std::string AuthDropIn(const ClusterPlan& plan) {
   return fmt::format(R"([Service]
 LoadCredential=
+EnvironmentFile=/etc/lockstep/auth-home.env
 ExecStart=
 ExecStart=/usr/bin/lockstep auth --data /var/lib/lockstep-auth serve --listen :{}{} \
   --feed-secret /etc/lockstep/auth-feed.secret --require-signed-routes --internal-addresses {} \

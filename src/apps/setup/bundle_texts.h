@@ -21,6 +21,8 @@ struct TunnelKeys {
                                         const std::map<int, TunnelKeys>& keys);
 [[nodiscard]] std::string FirewallText(const ClusterPlan& plan);
 [[nodiscard]] std::string PrometheusText(const ClusterPlan& plan);
+// The variables that lead the Auth service and its command line to the records in the log.
+[[nodiscard]] std::string AuthHomeText(const ClusterPlan& plan);
 
 // Drop-in files for systemd units.
 [[nodiscard]] std::string NodeDropIn();

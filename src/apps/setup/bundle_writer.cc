@@ -107,7 +107,7 @@ Result<ClusterSecrets> CreateSecrets(const ClusterPlan& plan, const std::string&
   }
   std::error_code ignored;
   std::filesystem::remove_all(scratch, ignored);
-  secrets.auth_store = {{"auth.db", *records}, {"auth-master.key", *master_key}};
+  secrets.auth_store = {{kBundledFirstRecords, *records}, {kBundledMasterKey, *master_key}};
   secrets.cluster_id = HexEncode(AsBytes(RandomString(8)));
   secrets.feed_secret = RandomString(MasterKey::kBytes);
   LOCKSTEP_ASSIGN_OR_RETURN(secrets.authority,
@@ -139,11 +139,10 @@ Status WriteBundleOf(const PlannedHost& host, const ClusterPlan& plan,
                               {"firewall.nft", FirewallText(plan)},
                               {"unit-node.conf", NodeDropIn()},
                               {"unit-tunnel.conf", TunnelDropIn()},
-                              {"unit-nftables.conf", NftablesDropIn()}}};
-  if (host.RunsAuth()) {
-    bundle.files["unit-auth.conf"] = AuthDropIn(plan);
-    bundle.files.insert(secrets.auth_store.begin(), secrets.auth_store.end());
-  }
+                              {"unit-nftables.conf", NftablesDropIn()},
+                              {"unit-auth.conf", AuthDropIn(plan)},
+                              {"auth-home.env", AuthHomeText(plan)}}};
+  bundle.files.insert(secrets.auth_store.begin(), secrets.auth_store.end());
   return WriteBundle(bundle, directory + "/" + host.name);
 }
 

@@ -35,7 +35,6 @@ struct PlannedHost {
   std::string tunnel_address;
 
   [[nodiscard]] bool IsStandby() const { return member == kStandby; }
-  [[nodiscard]] bool RunsAuth() const { return member == 0; }
   // "member 1" or "the standby".
   [[nodiscard]] std::string Role() const;
   // "https://[::1]:8080"; `scheme` may be empty.

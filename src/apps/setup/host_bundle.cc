@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "auth/crypto/master_key.h"
 #include "auth/crypto/private_file.h"
 #include "base/hex.h"
 #include "base/os/plain_text.h"
@@ -21,6 +22,8 @@
 
 namespace lockstep::setup {
 namespace {
+
+constexpr char kBundleFormat[] = "2";
 
 // An empty `checksum` marks a text file, which an editor may have saved in another encoding.
 Status ReadIntoBundle(const std::string& directory, const std::string& name,
@@ -64,8 +67,9 @@ Result<HostBundle> ReadBundle(const std::string& directory) {
                  directory + " is not a host's bundle: " + text.error().message());
   }
   TextsByName manifest = ParseFields(*text);
-  if (manifest["format"] != kBundleFormat ||
-      manifest.contains("auth.db") != manifest.contains("auth-master.key")) {
+  const bool is_in_log = manifest.contains(kBundledFirstRecords);
+  if (manifest["format"] != (is_in_log ? kBundleFormat : "1") ||
+      manifest.contains("auth.db") != manifest.contains(kBundledMasterKey)) {
     return Error(StatusCode::kInvalidArgument,
                  directory + " is damaged, or needs a newer version of this program");
   }
@@ -74,13 +78,27 @@ Result<HostBundle> ReadBundle(const std::string& directory) {
                     .site_address = manifest["address"],
                     .tunnel_network = manifest["tunnel"],
                     .files = {}};
+  if (is_in_log) {
+    // The key has no checksum, because the operator replaces it after a rotation.
+    const std::string path = directory + "/" + kBundledMasterKey;
+    bundle.files[kBundledMasterKey] = ReadExactly(path).value_or("");
+    if (bundle.files[kBundledMasterKey].size() != MasterKey::kBytes) {
+      return Error(StatusCode::kInvalidArgument, path + " is damaged: copy the bundle again");
+    }
+  } else if (manifest.contains("auth.db")) {
+    bundle.auth = BundledAuth::kInFile;
+    LOCKSTEP_RETURN_IF_ERROR(
+        ReadIntoBundle(directory, kBundledMasterKey, manifest[kBundledMasterKey], bundle));
+  } else {
+    bundle.auth = BundledAuth::kNone;
+  }
   for (const char* name : kChecksummedFiles) {
     if (manifest.contains(name)) {
       LOCKSTEP_RETURN_IF_ERROR(ReadIntoBundle(directory, name, manifest[name], bundle));
     }
   }
   for (const BundleFile& file : kBundleFiles) {
-    if (!bundle.files.contains(file.name) && (!file.is_for_auth || bundle.RunsAuth())) {
+    if (!bundle.files.contains(file.name) && bundle.Has(file)) {
       LOCKSTEP_RETURN_IF_ERROR(ReadIntoBundle(directory, file.name, "", bundle));
     }
   }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -14,19 +15,24 @@
 namespace lockstep::setup {
 
 inline constexpr char kBundleManifest[] = "bundle.txt";
-inline constexpr char kBundleFormat[] = "1";
+inline constexpr char kBundledFirstRecords[] = "first-records.db";
+inline constexpr char kBundledMasterKey[] = "auth-master.key";
 inline constexpr char kNodeUser[] = "lockstep";
 inline constexpr char kAuthUser[] = "lockstep-auth";
 inline constexpr char kInstalledSettings[] = "/etc/lockstep/node.toml";
 inline constexpr char kInstalledFirewall[] = "/etc/lockstep/firewall.nft";
 inline constexpr char kAuthDataDirectory[] = "/var/lib/lockstep-auth";
 
+// Where the host's Auth service has its records. In format 2, every host has kInLog. In format 1,
+// the first host has kInFile, and the others run no service.
+enum class BundledAuth : std::uint8_t { kNone, kInFile, kInLog };
+
 struct BundleFile {
   const char* name;
   const char* destination;
   const char* owner = "root";
   unsigned mode = 0644;
-  bool is_for_auth = false;  // only on the host of the Auth service
+  BundledAuth needs = BundledAuth::kNone;  // only in bundles with this value or a later one
 };
 
 inline constexpr auto kBundleFiles = std::to_array<BundleFile>({
@@ -41,13 +47,14 @@ inline constexpr auto kBundleFiles = std::to_array<BundleFile>({
     {"unit-tunnel.conf", "/etc/systemd/system/wg-quick@lockstep.service.d/lockstep.conf"},
     {"unit-nftables.conf", "/etc/systemd/system/nftables.service.d/lockstep.conf"},
     {"unit-auth.conf", "/etc/systemd/system/lockstep-auth.service.d/lockstep.conf", "root", 0644,
-     true},
-    {"key.pem", "/etc/lockstep/auth-key.pem", kAuthUser, 0600, true},
-    {"feed.secret", "/etc/lockstep/auth-feed.secret", kAuthUser, 0600, true},
+     BundledAuth::kInFile},
+    {"key.pem", "/etc/lockstep/auth-key.pem", kAuthUser, 0600, BundledAuth::kInFile},
+    {"feed.secret", "/etc/lockstep/auth-feed.secret", kAuthUser, 0600, BundledAuth::kInFile},
+    {"auth-home.env", "/etc/lockstep/auth-home.env", "root", 0644, BundledAuth::kInLog},
 });
 
 // Files that nobody edits. The manifest has their checksums, which reveal an interrupted copy.
-inline constexpr std::array kChecksummedFiles = {"feed.secret", "auth.db", "auth-master.key"};
+inline constexpr std::array kChecksummedFiles = {"feed.secret", "auth.db", kBundledFirstRecords};
 
 using TextsByName = std::map<std::string, std::string>;
 
@@ -57,8 +64,10 @@ struct HostBundle {
   std::string site_address;
   std::string tunnel_network;
   TextsByName files;
+  BundledAuth auth = BundledAuth::kInLog;
 
-  [[nodiscard]] bool RunsAuth() const { return files.contains("auth.db"); }
+  [[nodiscard]] bool RunsAuth() const { return auth != BundledAuth::kNone; }
+  [[nodiscard]] bool Has(const BundleFile& file) const { return auth >= file.needs; }
 };
 
 // Creates the directory, whose files only their owner may read. kIoError.

@@ -24,7 +24,7 @@ namespace lockstep::setup {
 // Requires a host without data of a node, an exchange or an Auth service.
 [[nodiscard]] Status CheckNoData(const ExchangeConfig& config);
 
-// Requires that neither this host nor a reachable member has a log. The bundle's Auth store knows
+// Requires that neither this host nor a reachable member has a log. In format 1, the Auth store knows
 // only the first operator, so in a used cluster it would give existing accounts to new users.
 [[nodiscard]] Status CheckClusterIsNew(const ExchangeConfig& config);
 

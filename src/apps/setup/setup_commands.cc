@@ -37,8 +37,8 @@ Status InitCommand(const SetupArguments& arguments) {
   LOCKSTEP_RETURN_IF_ERROR(WriteClusterDirectory(plan, password));
   fmt::print("Copy the package and each bundle to its host. As root, install the package, then:\n");
   for (const PlannedHost& host : plan.hosts) {
-    fmt::print("\n  {0}/{1}: {2}{3}\n    lockstep cluster install {1}\n", directory, host.name,
-               host.Role(), host.RunsAuth() ? " and the Auth service" : "");
+    fmt::print("\n  {0}/{1}: {2} and the Auth service\n    lockstep cluster install {1}\n",
+               directory, host.name, host.Role());
   }
   fmt::print("\nThe directory {} holds all secrets of the cluster. Keep it safe.\n", directory);
   return Status::Ok();
