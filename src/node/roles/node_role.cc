@@ -1,5 +1,8 @@
 #include "node/roles/node_role.h"
 
+#include <filesystem>
+#include <system_error>
+
 #include "base/os/data_directory.h"
 #include "base/os/shell_command.h"
 #include "node/promotion/promotion_record.h"
@@ -23,6 +26,16 @@ Status CheckSettingsFor(ServerCommand command, const ExchangeConfig& config) {
   }
   if (config.data_directory.empty()) {
     return {StatusCode::kInvalidArgument, "no data directory: --data or [exchange] data"};
+  }
+  // A member that already has a map keeps it, or an upgrade would stop that node.
+  if (std::error_code unreadable;
+      config.coordinator.service == CoordinatorConfig::kEmbedded && config.members.size() > 1 &&
+      !std::filesystem::exists(data_part::kCoordinatorStore.In(config.data_directory),
+                               unreadable)) {
+    return {StatusCode::kInvalidArgument,
+            "a cluster of several members cannot embed the Coordinator, because each node would "
+            "have a map of its own. Run `lockstep coordinator --home NODES`, and name it in "
+            "[coordinator] service (docs/clusters.md)"};
   }
   return CheckAuthPlacement(config);
 }

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <fstream>
 
 #include "auth/crypto/master_key.h"
 #include "base/os/data_directory.h"
@@ -109,6 +110,14 @@ TEST_F(NodeRoleTest, ReplicasRefuseToEmbedServices) {
   ExchangeConfig standby = Standby();
   standby.coordinator.service = CoordinatorConfig::kEmbedded;
   EXPECT_THAT(Refusal(ServerCommand::kNode, standby), HasSubstr("cannot embed"));
+}
+
+TEST_F(NodeRoleTest, AMemberEmbedsTheCoordinatorOnlyIfItAlreadyHasAMap) {
+  ExchangeConfig member = Member();
+  member.coordinator.service = CoordinatorConfig::kEmbedded;
+  EXPECT_THAT(Refusal(ServerCommand::kNode, member), HasSubstr("cannot embed the Coordinator"));
+  std::ofstream(data_part::kCoordinatorStore.In(data_.path())) << "a map";
+  EXPECT_TRUE(ChooseRole(ServerCommand::kNode, member).has_value());
 }
 
 TEST_F(NodeRoleTest, OnlyAStandbyWithTheMembersKeysAcceptsAStandbysData) {
