@@ -23,7 +23,8 @@ void AddCoordinatorCommand(CLI::App& root, int& exit_code) {
       "--keys", config->key_directory,
       "Directory with the operators' keys, the same as on the nodes; default: DATA");
   coordinator.add_option("--auth", config->auth.service,
-                         "Auth service's address:port; its ADMIN keys are accepted too");
+                         "Auth service's address:port, or several separated by commas; its ADMIN "
+                         "keys are accepted too");
   coordinator.add_option("--feed-secret", config->auth.secret,
                          "Secret file that the Auth service and its gateways share");
   coordinator.add_flag(kBeginAnewOption, config->begin_anew, kBeginAnewHelp);

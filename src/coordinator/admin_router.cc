@@ -1,6 +1,7 @@
 #include "coordinator/admin_router.h"
 
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -20,6 +21,7 @@
 #include "gateway/api/authorization.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/signed_text.h"
+#include "net/address.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/command_senders.h"
@@ -169,6 +171,9 @@ std::shared_ptr<RelayedRequest> ToNodeRequest(const HttpRequest& request, std::s
   return relayed;
 }
 
+AdminRouter::AdminRouter(Dependencies deps)
+    : deps_(std::move(deps)), auth_services_(deps_.client, SplitAddresses(deps_.auth_service)) {}
+
 void AdminRouter::Handle(const HttpRequest& request, std::string_view path,
                          const std::shared_ptr<HttpResponder>& responder) {
   const AdminEndpoint* const endpoint = FindAdminEndpoint(request.method(), path).endpoint;
@@ -270,7 +275,7 @@ void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& respon
 
 void AdminRouter::FindCustomer(const HttpRequest& request,
                                const std::shared_ptr<HttpResponder>& responder) {
-  if (deps_.auth_service.empty()) {
+  if (auth_services_.addresses().empty()) {
     return AuditedActions::Reject(*responder, MakeError(ErrorKind::kNotFound));
   }
   const auto respond = [responder](Result<HttpResult> response) {
@@ -281,12 +286,14 @@ void AdminRouter::FindCustomer(const HttpRequest& request,
     responder->Send(ToReply(std::move(*response)));
   };
   const auto relayed = ToNodeRequest(request, "/auth/v1/customer");
-  deps_.client.Send({.address = deps_.auth_service,
-                     .method = HttpMethod::kGet,
-                     .target = relayed->target,
-                     .headers = relayed->headers,
-                     .timeout = kAuthTimeout},
-                    respond);
+  auth_services_.Choose([this, relayed, respond](std::size_t service) {
+    deps_.client.Send({.address = auth_services_.addresses()[service],
+                       .method = HttpMethod::kGet,
+                       .target = relayed->target,
+                       .headers = relayed->headers,
+                       .timeout = kAuthTimeout},
+                      respond);
+  });
 }
 
 }  // namespace lockstep

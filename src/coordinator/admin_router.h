@@ -21,6 +21,7 @@
 #include "net/client/http_client.h"
 #include "net/web_handler.h"
 #include "relay/cluster_calls.h"
+#include "relay/service_choice.h"
 
 namespace lockstep {
 
@@ -39,9 +40,9 @@ class AdminRouter {
     AuditedActions& actions;
     ActionDriver& driver;
     HttpClient& client;
-    std::string auth_service;  // its address; empty: none
+    std::string auth_service;  // its addresses; empty: none
   };
-  explicit AdminRouter(Dependencies deps) : deps_(std::move(deps)) {}
+  explicit AdminRouter(Dependencies deps);
 
   // `path` is the same request's path on a node.
   void Handle(const HttpRequest& request, std::string_view path,
@@ -59,6 +60,7 @@ class AdminRouter {
              const std::shared_ptr<HttpResponder>& responder);
 
   const Dependencies deps_;
+  ServiceChoice auth_services_;
 };
 
 }  // namespace lockstep

@@ -43,26 +43,27 @@ void AuthRelay::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder
     relayed.headers.emplace_back("User-Agent", client);
   }
   relayed.headers.emplace_back("Connection", "close");
-  Send({.address = {},
-        .method = relayed.method,
-        .target = std::move(relayed.target),
-        .headers = std::move(relayed.headers),
-        .body = std::move(relayed.body),
-        .timeout = kServiceTimeout},
-       preferred_, services_.size(), std::move(responder));
+  HttpCall call{.address = {},
+                .method = relayed.method,
+                .target = std::move(relayed.target),
+                .headers = std::move(relayed.headers),
+                .body = std::move(relayed.body),
+                .timeout = kServiceTimeout};
+  services_.Choose(
+      [this, call = std::move(call), responder = std::move(responder)](std::size_t service) {
+        Send(call, service, services_.addresses().size(), responder);
+      });
 }
 
 void AuthRelay::Send(HttpCall call, std::size_t service, std::size_t untried,
                      std::shared_ptr<HttpResponder> responder) {
-  call.address = services_[service];
+  call.address = services_.addresses()[service];
   client_.Send(call, [this, call, service, untried,
                       responder = std::move(responder)](Result<HttpResult> response) {
     if (response) {
-      preferred_ = service;
       return responder->Send(ReplyOfService(std::move(*response)));
     }
-    const std::size_t next = (service + 1) % services_.size();
-    preferred_ = next;
+    const std::size_t next = (service + 1) % services_.addresses().size();
     const bool may_have_executed =
         call.method != HttpMethod::kGet && response.error().code() != StatusCode::kUnavailable;
     if (may_have_executed || untried == 1) {

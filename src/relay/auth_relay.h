@@ -3,7 +3,7 @@
 //
 // These requests are not safe to repeat: a second refresh ends the session, and a second POST key
 // creates another key. So each request has a connection of its own, and goes to the next service
-// only if it is a GET or no service has received it. Otherwise the client gets 503.
+// only if it is a GET or no service has received it. Otherwise the client gets 503. A probe keeps requests away from a silent service.
 //
 // Threads: the loop thread.
 // Lifetime: same as HttpClient.
@@ -18,6 +18,7 @@
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
+#include "relay/service_choice.h"
 
 namespace lockstep {
 
@@ -25,7 +26,7 @@ class AuthRelay final : public HttpHandler {
  public:
   // `services`: the addresses of at least one Auth service. Several must share a store.
   AuthRelay(IoThread& loop, std::vector<std::string> services)
-      : client_(loop), services_(std::move(services)) {}
+      : client_(loop), probes_(loop), services_(probes_, std::move(services)) {}
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
@@ -35,8 +36,8 @@ class AuthRelay final : public HttpHandler {
             std::shared_ptr<HttpResponder> responder);
 
   HttpClient client_;  // not shared, so that it never has a connection to reuse
-  const std::vector<std::string> services_;
-  std::size_t preferred_ = 0;  // an index into services_
+  HttpClient probes_;
+  ServiceChoice services_;
 };
 
 }  // namespace lockstep

@@ -21,14 +21,18 @@ namespace {
 
 constexpr std::int64_t kWaitMs = 1'000;
 constexpr std::int64_t kTimeoutMs = kWaitMs + 1'000;
+// With another Coordinator to turn to, a silent one is left sooner.
+constexpr std::int64_t kShortWaitMs = 500;
+constexpr std::int64_t kShortTimeoutMs = kShortWaitMs + 1'000;
 constexpr std::chrono::milliseconds kPause{200};
 // The pause before trying the next Coordinator while none of them can reach the map's store.
 constexpr std::chrono::milliseconds kStaleMapPause{1'000};
 
 Result<std::string> Get(RestClient& client, std::string_view path,
-                        const RestParameters& parameters = {}) {
+                        const RestParameters& parameters = {},
+                        std::int64_t timeout_ms = kTimeoutMs) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto response,
-                            client.Send(MakePublicRequest(path, parameters), kTimeoutMs));
+                            client.Send(MakePublicRequest(path, parameters), timeout_ms));
   if (response.status != kHttpOk) {
     return Error(StatusCode::kUnavailable,
                  std::string(path) + " returned status " + std::to_string(response.status));
@@ -136,8 +140,11 @@ void PartitionFollower::Run() {
 
 Status PartitionFollower::Poll(RestClient& client) {
   RestParameters parameters;
-  parameters.Add("version", version_).Add("waitMs", std::uint64_t{kWaitMs});
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, Get(client, "/coordinator/v1/nodes", parameters));
+  const bool is_alone = options_.coordinators.size() == 1;
+  parameters.Add("version", version_)
+      .Add("waitMs", static_cast<std::uint64_t>(is_alone ? kWaitMs : kShortWaitMs));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, Get(client, "/coordinator/v1/nodes", parameters,
+                                                 is_alone ? kTimeoutMs : kShortTimeoutMs));
   LOCKSTEP_ASSIGN_OR_RETURN(auto reports, ParseNodeReports(text));
   last_response_ns_.store(clock_.MonotonicNs());
   may_be_stale_ = reports.map_may_be_old;

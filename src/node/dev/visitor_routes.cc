@@ -3,18 +3,19 @@
 #include <string>
 
 #include "auth/feed/sealed_messages.h"
+#include "net/address.h"
 #include "net/web/response_head.h"
 #include "routing/demo_routes.h"
 
 namespace lockstep {
 
 VisitorRoutes::VisitorRoutes(const ExchangeConfig& config, const DemoFunds::Dependencies& deps) {
-  if (!config.dev || config.auth.service.empty()) {
+  if (!config.dev || SplitAddresses(config.auth.service).empty()) {
     return;
   }
   funds_.emplace(deps);
   if (config.auth.service != AuthConfig::kEmbedded) {
-    auth_.emplace(deps.trading, std::vector{config.auth.service});
+    auth_.emplace(deps.trading, SplitAddresses(config.auth.service));
   }
 }
 
