@@ -8,7 +8,7 @@
     quantity       signed 64 bit, in lots: units of 10^-quantityScale of the symbol, in the base asset
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
-  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 40-69 events · 70-79 queries and their responses ·
+  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events · 70-79 queries and their responses ·
   80-99 session and subscription messages of the binary gateway · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -284,6 +284,8 @@
       <validValue name="SESSION_NEEDS_RESET">91</validValue>
       <validValue name="SESSION_OUT_OF_STEP">92</validValue>
       <validValue name="CANCEL_RESTRICTED">93</validValue>
+      <validValue name="NOT_RECONCILED">94</validValue>
+      <validValue name="STALE_REPAIR">95</validValue>
     </enum>
     <enum name="HoldingSide" encodingType="uint8" description="Position side. BOTH: one-way mode, with one position per contract. LONG and SHORT: hedge mode, with one position on each side">
       <validValue name="BOTH">0</validValue>
@@ -333,6 +335,7 @@
       <validValue name="NOT_OPEN">6</validValue>
       <validValue name="NOT_NEXT">7</validValue>
       <validValue name="SETTLED">8</validValue>
+      <validValue name="CONFLICT">9</validValue>
     </enum>
     <enum name="PaymentKind" encodingType="uint8" description="Only history has the last two kinds">
       <validValue name="NONE">0</validValue>
@@ -388,6 +391,7 @@
       <validValue name="FUND_PAYMENT">18</validValue>
       <validValue name="FUND_RESULT">19</validValue>
       <validValue name="COLLECTION">20</validValue>
+      <validValue name="RECONCILIATION">21</validValue>
     </enum>
     <enum name="SymbolRole" encodingType="uint8" description="A cluster's role for a symbol, according to its own log">
       <validValue name="NONE">0</validValue>
@@ -483,6 +487,36 @@
       <validValue name="CLOSED" description="The connection has ended">9</validValue>
       <validValue name="REFUSED" description="The step changed nothing. The stream and all numbers are 0">10</validValue>
       <validValue name="FORGOTTEN" description="The stream has ended, by a reset or by expiry">11</validValue>
+    </enum>
+    <enum name="TimelineStepKind" encodingType="uint8" description="What a TimelineStep does: see Timelines in docs/matching.md">
+      <validValue name="NONE">0</validValue>
+      <validValue name="BEGIN">1</validValue>
+      <validValue name="RUN">2</validValue>
+      <validValue name="ACTION">3</validValue>
+      <validValue name="HOLD">4</validValue>
+      <validValue name="PROCEED">5</validValue>
+      <validValue name="RESUME">6</validValue>
+      <validValue name="END">7</validValue>
+      <validValue name="AGREE">8</validValue>
+      <validValue name="CORRECT">9</validValue>
+      <validValue name="COLLECT">10</validValue>
+      <validValue name="PAYOUT">11</validValue>
+      <validValue name="OWN">12</validValue>
+      <validValue name="DISOWN">13</validValue>
+    </enum>
+    <enum name="TimelineRowKind" encodingType="uint8" description="What a TimelineRow describes: see TimelineFact in src/protocol/timeline/timeline.h">
+      <validValue name="NONE">0</validValue>
+      <validValue name="PAIR">1</validValue>
+      <validValue name="ASSET">2</validValue>
+      <validValue name="SYMBOL">3</validValue>
+      <validValue name="OPEN">4</validValue>
+      <validValue name="REFUSED">5</validValue>
+      <validValue name="CROSSING">6</validValue>
+      <validValue name="HORIZON">7</validValue>
+      <validValue name="SHORTFALL">8</validValue>
+      <validValue name="PAYOUT">9</validValue>
+      <validValue name="WITHDRAWAL">10</validValue>
+      <validValue name="RECEIPT">11</validValue>
     </enum>
   </types>
 
@@ -1097,7 +1131,7 @@
     <field name="amount" id="2" type="int64"/>
     <field name="asset" id="3" type="uint32"/>
     <field name="mayBeLess" id="4" type="uint8" description="1: transfer the whole free balance if it is less than the amount"/>
-    <field name="reserved8" id="5" type="uint8"/>
+    <field name="reserved8" id="5" type="uint8" description="Since rules 9, 1 marks an operator's transfer, which passes while money waits"/>
     <field name="reserved16" id="6" type="uint16"/>
     <data name="target" id="7" type="varString" description="Name of the other cluster"/>
   </sbe:message>
@@ -1594,5 +1628,50 @@
     <field name="reserved" id="12" type="uint8"/>
     <data name="note" id="13" type="varString"/>
     <data name="detail" id="14" type="varString" description="An OrderSummary or a ForcedFill (src/protocol/sessions.h)"/>
+  </sbe:message>
+
+  <!-- ============================== timelines ============================== -->
+  <sbe:message name="TimelineStep" id="39" description="Since rules 9. Starts a timeline after a loss, or repairs one difference. docs/matching.md lists the fields of each kind">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="timeline" id="2" type="uint64"/>
+    <field name="number" id="3" type="uint64"/>
+    <field name="expected" id="4" type="uint64"/>
+    <field name="lostAfter" id="5" type="int64"/>
+    <field name="targetAccount" id="6" type="uint64"/>
+    <field name="amount" id="7" type="int64"/>
+    <field name="asset" id="8" type="uint32"/>
+    <field name="symbol" id="9" type="uint32"/>
+    <field name="kind" id="10" type="TimelineStepKind"/>
+    <field name="options" id="11" type="uint8"/>
+    <field name="cause" id="12" type="uint8"/>
+    <data name="peer" id="13" type="varString"/>
+  </sbe:message>
+  <sbe:message name="TimelineReport" id="66" description="The response to TimelineStep, and the first row of a TIMELINE query: see TimelineState in src/protocol/timeline/timeline.h">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="timeline" id="3" type="uint64"/>
+    <field name="lostAfter" id="4" type="int64"/>
+    <field name="beganNs" id="5" type="int64"/>
+    <field name="lastAction" id="6" type="uint64"/>
+    <field name="result" id="7" type="int64"/>
+    <field name="closedMarkets" id="8" type="uint32"/>
+    <field name="cause" id="9" type="uint8"/>
+    <field name="moneyWaits" id="10" type="uint8"/>
+    <field name="isHeld" id="11" type="uint8"/>
+  </sbe:message>
+  <sbe:message name="TimelineRow" id="79" description="A row of a TIMELINE query. A Query with place as its afterOrderId resumes after this row">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="place" id="3" type="uint64"/>
+    <field name="peer" id="4" type="uint64"/>
+    <field name="number" id="5" type="uint64"/>
+    <field name="detail" id="6" type="uint64"/>
+    <field name="targetAccount" id="7" type="uint64"/>
+    <field name="amount" id="8" type="int64"/>
+    <field name="asset" id="9" type="uint32"/>
+    <field name="symbol" id="10" type="uint32"/>
+    <field name="kind" id="11" type="TimelineRowKind"/>
+    <field name="state" id="12" type="uint8"/>
+    <data name="name" id="13" type="varString"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -22,6 +22,7 @@
 #include "engine/state/debt.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/SymbolRole.h"
+#include "protocol/timeline/timeline.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 

@@ -11,9 +11,6 @@
 
 namespace lockstep {
 
-// No connector pays a withdrawal with this claimant, and no customer can cancel one.
-inline constexpr std::uint64_t kParkingClaimant = 999'999'999'999;
-
 // Whether the old log may have had entries after those that were replayed.
 enum class LogTail : std::uint8_t { kMayBeLost, kComplete };
 

@@ -15,6 +15,7 @@
 #include "log_replay/lost_tail.h"
 #include "protocol/decimal.h"
 #include "protocol/text/json_writer.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {

@@ -50,6 +50,7 @@
 #include "lockstep_sbe/SetSymbolRules.h"
 #include "lockstep_sbe/SetSymbolStatus.h"
 #include "lockstep_sbe/Tick.h"
+#include "lockstep_sbe/TimelineStep.h"
 #include "lockstep_sbe/TransferBack.h"
 #include "lockstep_sbe/TransferDone.h"
 #include "lockstep_sbe/TransferIn.h"
@@ -75,6 +76,7 @@ enum class CommandFamily : std::uint8_t {
   kContract,
   kCustody,
   kSession,
+  kTimeline,
 };
 
 // Who may send a command. Any one of the bits suffices.
@@ -227,6 +229,9 @@ inline constexpr std::array kRows = {
                kNoField, sbe::CollectFunds::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::ClosePositions>(0), kRulesOfCustody, kCustody, {0, kRisk}, kNoMessage,
                kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::TimelineStep>(1), kRulesOfTimelines, kTimeline, {0, kPermissionAdmin},
+               kNoMessage, sbe::TimelineStep::symbolEncodingOffset(),
+               sbe::TimelineStep::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::SessionStep>(2), kRulesOfSessions, kSession,
                {kPermissionRead | kPermissionTrade, 0}, kNoMessage, kNoField, kNoField,
                kAsItsPayload),

@@ -1,0 +1,151 @@
+// A log that may have lost entries continues on a new timeline. These records describe it, and the
+// steps and facts of its reconciliation: "Timelines" in docs/matching.md.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "lockstep_sbe/TimelineRowKind.h"
+#include "lockstep_sbe/TimelineStep.h"
+#include "lockstep_sbe/TimelineStepKind.h"
+#include "protocol/custody.h"
+#include "protocol/entry.h"
+#include "protocol/transfers.h"
+
+namespace lockstep {
+
+// No connector pays a withdrawal with this claimant, and no customer can cancel one.
+inline constexpr std::uint64_t kParkingClaimant = 999'999'999'999;
+
+enum class TimelineCause : std::uint8_t {
+  kNone,
+  kPromotion,
+  kRestore,
+  kRecovery,
+  kNewLog,
+  kCopiedData,
+  kPowerLoss,
+  kLostDisks,
+  kWitness,
+};
+inline constexpr auto kTimelineCauseNames =
+    std::to_array<std::string_view>({"NONE", "PROMOTION", "RESTORE", "RECOVERY", "NEW_LOG",
+                                     "COPIED_DATA", "POWER_LOSS", "LOST_DISKS", "WITNESS"});
+[[nodiscard]] constexpr std::string_view NameOf(TimelineCause cause) {
+  const auto index = static_cast<std::size_t>(cause);
+  return kTimelineCauseNames[index < kTimelineCauseNames.size() ? index : 0];
+}
+
+// Snapshots store the next three records byte for byte.
+struct TimelineState {
+  std::uint64_t id = 0;         // 0: the log has lost nothing
+  std::int64_t lost_after = 0;  // a log position
+  std::uint64_t lost_run = 0;   // the run of the point that showed the loss, if any
+  std::int64_t began_position = 0;
+  std::int64_t began_ns = 0;
+  std::uint64_t id_floor = 0;     // new ids are higher; a time in microseconds
+  std::uint64_t last_action = 0;  // of the Coordinator's queue
+  std::uint32_t closed_markets = 0;
+  TimelineCause cause = TimelineCause::kNone;
+  std::uint8_t money_waits = 0;  // the timeline has not been compared with the other clusters
+  std::uint8_t is_held = 0;      // a difference is known, or a reconciliation is under way
+  std::uint8_t reserved = 0;
+};
+
+// The part of a log that one leader wrote in one term or process.
+struct LogRun {
+  std::uint64_t id = 0;
+  std::int64_t position = 0;  // of its first entry
+};
+
+struct TimelineView {
+  static constexpr std::size_t kMaxRuns = 256;
+
+  TimelineState state;
+  std::uint64_t dropped_runs = 0;
+  std::uint64_t run_count = 0;
+  std::array<LogRun, kMaxRuns> run_slots{};
+
+  // Oldest first.
+  [[nodiscard]] std::span<const LogRun> runs() const { return {run_slots.data(), run_count}; }
+};
+
+// The options of a TimelineStep.
+inline constexpr std::uint8_t kTimelineClosesMarkets = 1;       // BEGIN, HOLD
+inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
+inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
+inline constexpr std::uint8_t kTimelineCredited = 8;            // END
+
+using ClusterName = FixedText<kMaxClusterNameBytes>;
+
+// The fields of a TimelineStep.
+struct TimelineRequest {
+  sbe::TimelineStepKind::Value kind = sbe::TimelineStepKind::NONE;
+  std::uint64_t timeline = 0;  // BEGIN: the new id. PROCEED and later kinds: the current id
+  std::uint64_t number = 0;
+  std::uint64_t expected = 0;
+  std::int64_t position = 0;  // lostAfter
+  std::uint64_t account = 0;
+  std::int64_t amount = 0;
+  std::uint32_t asset = 0;
+  std::uint32_t symbol = 0;
+  std::uint8_t options = 0;
+  TimelineCause cause = TimelineCause::kNone;
+  ClusterName peer{};
+};
+
+inline void PutTimelineRequest(sbe::TimelineStep& codec, const TimelineRequest& step) {
+  codec.timeline(step.timeline).number(step.number).expected(step.expected);
+  codec.lostAfter(step.position).targetAccount(step.account).amount(step.amount);
+  codec.asset(step.asset).symbol(step.symbol).kind(step.kind).options(step.options);
+  codec.cause(static_cast<std::uint8_t>(step.cause));
+  codec.putPeer(step.peer.bytes.data(), step.peer.size());
+}
+
+// Returns the command, without a request id. Requires a zeroed buffer of limits::kMaxCommandBytes.
+inline std::span<std::byte> EncodeTimelineStep(const TimelineRequest& step,
+                                               std::span<std::byte> buffer) {
+  auto codec = Encode<sbe::TimelineStep>(buffer.data(), buffer.size());
+  PutTimelineRequest(codec, step);
+  return buffer.first(kMessageHeaderBytes + codec.encodedLength());
+}
+
+// Stands for a cluster's name in records: the top 52 bits of its FNV-1a hash, after one more round.
+[[nodiscard]] constexpr std::uint64_t PeerKey(std::string_view cluster) {
+  constexpr std::uint64_t kPrime = 0x100'0000'01b3;
+  std::uint64_t hash = 0xcbf2'9ce4'8422'2325;
+  for (const char c : cluster) {
+    hash = (hash ^ static_cast<std::uint8_t>(c)) * kPrime;
+  }
+  return hash * kPrime >> 12U;
+}
+
+// One thing that a cluster knows. By kind:
+//   PAIR        peer, name; state 1: sent, 0: received; the last number; detail: the settled number
+//   ASSET       asset, name; detail: its scale
+//   SYMBOL      symbol, name; state: a SymbolRole; the last migration's peer, number and (detail) parts
+//   OPEN        a transfer under way: peer, number, account, asset, amount
+//   REFUSED     the same for a transfer that this cluster has refused
+//   CROSSING    the same for funds that have left (state 1) or arrived; a migration's have a symbol
+//   HORIZON     the crossings of a symbol, or of a peer and state, are unknown up to `number`
+//   SHORTFALL   what a correction could not take from an account: account, asset, amount
+//   PAYOUT      a lost withdrawal that has been debited again: number, account
+//   WITHDRAWAL  an open one: number, account, asset, amount; its PaymentState; detail: the claimant
+//   RECEIPT     state: the PaymentState of a finished payment; NONE: open or unknown
+struct TimelineFact {
+  sbe::TimelineRowKind::Value kind = sbe::TimelineRowKind::NONE;
+  std::uint8_t state = 0;
+  std::uint64_t peer = 0;  // a PeerKey
+  std::uint64_t number = 0;
+  std::uint64_t detail = 0;
+  std::uint64_t account = 0;
+  std::int64_t amount = 0;
+  std::uint32_t asset = 0;
+  std::uint32_t symbol = 0;
+  ClusterName name{};
+};
+
+}  // namespace lockstep

@@ -1,0 +1,32 @@
+// What one cluster knows about its timeline and its dealings with others, and the JSON of
+// GET /admin/v1/timeline.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/status.h"
+#include "protocol/timeline/timeline.h"
+
+namespace lockstep {
+
+inline constexpr std::string_view kTimelinePath = "/admin/v1/timeline";
+
+struct ClusterFacts {
+  std::string name{};
+  std::uint32_t rules = 0;
+  std::int64_t position = 0;
+  TimelineState state{};  // only the fields of a TimelineReport
+  std::vector<TimelineFact> rows{};
+  std::uint64_t next = 0;  // the parameter `after` of the next page; 0: there is none
+};
+
+[[nodiscard]] std::string ToJson(const ClusterFacts& page);
+
+// Appends a page's rows. The first page, which has the pairs, also sets the other members.
+// kCorruption: invalid JSON. kUnavailable: another timeline has begun since the first page.
+[[nodiscard]] Status AddTimelinePage(std::string_view json, ClusterFacts& facts);
+
+}  // namespace lockstep
