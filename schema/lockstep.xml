@@ -444,6 +444,7 @@
     <type name="Challenge32" primitiveType="uint8" length="32"/>
     <type name="Mac32" primitiveType="uint8" length="32"/>
     <type name="Part160" primitiveType="uint8" length="160"/>
+    <type name="Piece288" primitiveType="uint8" length="288"/>
     <type name="Tiers192" primitiveType="uint8" length="192"/>
     <type name="Feeds72" primitiveType="uint8" length="72"/>
     <type name="Name16" primitiveType="char" length="16" characterEncoding="ASCII"/>
@@ -1610,7 +1611,9 @@
     <field name="total" id="4" type="uint32" description="The size of the batch"/>
     <field name="capacityMib" id="5" type="uint32" description="The leader's limit for the service's records"/>
     <field name="service" id="6" type="uint8" description="0: the Auth service; 1: the Coordinator"/>
-    <data name="piece" id="7" type="varString"/>
+    <field name="reserved8" id="7" type="uint8"/>
+    <field name="reserved16" id="8" type="uint16"/>
+    <field name="piece" id="9" type="Piece288" description="The last piece is padded with zeros"/>
   </sbe:message>
 
   <sbe:message name="SessionEvent" id="63" description="Private, unsequenced, for the FIX gateway and history. A message or a change of one durable session">

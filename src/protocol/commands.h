@@ -178,7 +178,7 @@ inline constexpr std::array kRows = {
                kPasses),
     CommandRow(ShapeOf<sbe::ActivateRules>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField,
                kPasses),
-    CommandRow(ShapeOf<sbe::CommitRecords>(1), kRulesOfRecords, kNode, {0, 0}, kNoMessage, kNoField,
+    CommandRow(ShapeOf<sbe::CommitRecords>(0), kRulesOfRecords, kNode, {0, 0}, kNoMessage, kNoField,
                kNoField, kPasses),
     // An edge moves funds to the cluster on which an order or a withdrawal needs them.
     CommandRow(ShapeOf<sbe::TransferOut>(1), kRulesOfTransfers, kTransfer,
