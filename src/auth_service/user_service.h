@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "auth_service/action.h"
-#include "auth_service/attempt_limits.h"
 #include "auth_service/auth_error.h"
+#include "auth_service/credentials/attempt_limits.h"
 #include "auth_service/credentials/password.h"
 #include "auth_service/token_service.h"
 #include "auth_service/user_records.h"

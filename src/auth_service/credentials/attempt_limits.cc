@@ -1,4 +1,4 @@
-#include "auth_service/attempt_limits.h"
+#include "auth_service/credentials/attempt_limits.h"
 
 #include <algorithm>
 
