@@ -118,11 +118,11 @@ RequestTable::Found Deduplicator::FindInTable(const CommandHeaderView& header,
 [[gnu::always_inline]] inline RequestOutcome* Deduplicator::Remember(
     const CommandHeaderView& header, std::uint32_t hash, std::uint32_t vacancy,
     RequestQuota::Holder holder) {
-  RequestResult& result = table_.Remember(hash, vacancy, state_.clock.now_ns, holder);
+  RequestResult& result =
+      table_.Remember(hash, vacancy, state_.clock.now_ns, state_.clock.log_position, holder);
   result.request_id_high = header.request_id_high;
   result.request_id_low = header.request_id_low;
   result.account = header.account;
-  table_.NotePosition(result, state_.clock.log_position);
   return &result.outcome;
 }
 

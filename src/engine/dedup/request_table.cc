@@ -29,6 +29,7 @@ RequestTable::RequestTable(Arena& arena, std::size_t max_requests, std::uint64_t
       hash_seed_(hash_seed) {}
 
 void RequestTable::Reset() {
+  noted_position_ = -1;
   index_.Reset();
   free_blocks_ = 0;
   fresh_block_ = 1;
@@ -71,6 +72,7 @@ void RequestTable::StartNextBlock() {
   }
   next_block_[full] = block;
   positions_[block] = {.lowest = INT64_MAX, .highest = 0};
+  noted_position_ = -1;
   end_ = std::size_t{block} * kBlock;
 }
 

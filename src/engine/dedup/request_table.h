@@ -85,7 +85,11 @@ class RequestTable {
   // Adds a result for `holder`, which the caller must fill in before the next call. Requires room,
   // and a `vacancy` that Find returned for this hash after the table last changed.
   RequestResult& Remember(std::uint32_t hash, std::uint32_t vacancy, std::int64_t now_ns,
-                          RequestQuota::Holder holder) {
+                          std::int64_t position, RequestQuota::Holder holder) {
+    if (position != noted_position_) {
+      noted_position_ = position;
+      NotePosition(results_[end_], position);
+    }
     const std::uint32_t slot = TakeSlot();
     quota_.Take(holder, 1);
     index_.InsertAt(vacancy, hash, slot + 1);
@@ -114,7 +118,7 @@ class RequestTable {
     return true;
   }
 
-  // Records that the result's outcome gets this log position, for ForEachAfter.
+  // Records that the result's outcome gets another log position, for ForEachAfter.
   void NotePosition(const RequestResult& result, std::int64_t position) {
     Positions& known = positions_[static_cast<std::size_t>(&result - results_) / kBlock];
     known = {std::min(known.lowest, position), std::max(known.highest, position)};
@@ -198,7 +202,8 @@ class RequestTable {
   std::size_t begin_ = 0;          // slot of the oldest result
   std::size_t end_ = 0;            // slot for the next result; its block is in use
   std::size_t size_ = 0;
-  std::int64_t next_expiry_ns_ = 0;  // no result expires before this time
+  std::int64_t next_expiry_ns_ = 0;   // no result expires before this time
+  std::int64_t noted_position_ = -1;  // lies within the bounds of the block of end_; -1: none
 };
 
 }  // namespace lockstep

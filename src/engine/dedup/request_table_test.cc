@@ -30,12 +30,12 @@ class RequestTableTest : public ::testing::Test {
     const std::uint32_t hash = HashOf(id);
     const auto [known, vacancy] = table_.Find(hash, 1, 0, id, now_ns);
     EXPECT_EQ(known, nullptr);
-    RequestResult& result = table_.Remember(hash, vacancy, now_ns, 2);
+    const auto position = static_cast<std::int64_t>(3 * id);
+    RequestResult& result = table_.Remember(hash, vacancy, now_ns, position, 2);
     result.account = 1;
     result.request_id_high = 0;
     result.request_id_low = id;
-    result.outcome.log_position = static_cast<std::int64_t>(3 * id);
-    table_.NotePosition(result, result.outcome.log_position);
+    result.outcome.log_position = position;
     return true;
   }
   std::int64_t PositionOf(std::uint64_t id, std::int64_t now_ns) {
