@@ -85,6 +85,10 @@ spec:
   template:
     metadata: {labels: {app: lockstep-auth}}
     spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: lockstep-auth}}}
       securityContext: {runAsNonRoot: true, runAsUser: 900, runAsGroup: 900, fsGroup: 900, fsGroupChangePolicy: OnRootMismatch}
       automountServiceAccountToken: false
       initContainers:
@@ -99,6 +103,8 @@ spec:
           imagePullPolicy: IfNotPresent
           args: [auth, --data, /var/lib/lockstep/auth, serve, --listen, ":8070", --feed-secret, /run/lockstep/feed.secret,
                  --changes-per-hour, "1000", --disk-reserve-mib, "1024", --require-signed-routes, --internal-addresses, 127.0.0.1]
+          # Puts users and keys into the nodes' log. Without this secret they are in SQLite, and only one replica may run.
+          envFrom: [{secretRef: {name: lockstep-auth, optional: true}}]
           # A pod without requests is the first to be evicted when memory is short.
           resources: {requests: {cpu: 250m, memory: 256Mi}}
           readinessProbe: {httpGet: {path: /healthz, port: 8070}, periodSeconds: 2}

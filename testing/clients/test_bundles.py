@@ -8,6 +8,7 @@ import tomllib
 
 import pytest
 from exchange import LOCKSTEP, ROOT
+from test_upgrade import unpack
 
 MEMBERS = ["a.example.com", "192.0.2.2", "2001:db8::3"]
 STANDBY = "192.0.2.4"
@@ -48,17 +49,20 @@ def cluster(original, tmp_path):
 
 def test_each_private_key_is_in_one_file_that_only_its_owner_reads(cluster):
     files = files_in(cluster)
-    secrets = [path.read_bytes() for path in (cluster / "ca.key", cluster / MEMBERS[0] / "auth-master.key", *(cluster / host / "key.pem" for host in HOSTS))]
+    secrets = [path.read_bytes() for path in (cluster / "ca.key", *(cluster / host / "key.pem" for host in HOSTS))]
     secrets += [tunnel_values(cluster / host, "PrivateKey")[0].encode() for host in HOSTS]
     secrets += [key["apiSecret"].encode() for key in json.loads((cluster / "keys.json").read_text()).values()]
-    assert [sum(secret in content for content in files.values()) for secret in secrets] == [1] * 13
-    assert len({(cluster / host / "feed.secret").read_bytes() for host in HOSTS}) == 1
+    assert [sum(secret in content for content in files.values()) for secret in secrets] == [1] * 12
+    for shared in ("feed.secret", "auth-master.key", "first-records.db"):
+        assert len({(cluster / host / shared).read_bytes() for host in HOSTS}) == 1
     assert [path for path in (cluster, *cluster.rglob("*")) if path.stat().st_mode & 0o077] == []
 
 
 def test_settings_and_tunnels_agree(cluster):
     settings = [tomllib.loads((cluster / host / "node.toml").read_text()) for host in HOSTS]
     assert [one["cluster"].pop("member") for one in settings] == [0, 1, 2, "standby"]
+    services = [one["auth"].pop("service").split(",") for one in settings]
+    assert all(host in listed[0] and sorted(listed) == sorted(own[0] for own in services) for host, listed in zip(HOSTS, services, strict=True))
     assert all(one == settings[0] for one in settings)
     addresses = [member["host"] for member in (*settings[0]["cluster"]["members"], settings[0]["standby"])]
     keys = [tool("wg", "pubkey", text=tunnel_values(cluster / host, "PrivateKey")[0]).stdout.strip() for host in HOSTS]
@@ -66,6 +70,7 @@ def test_settings_and_tunnels_agree(cluster):
         assert tunnel_values(cluster / host, "Address") == [addresses[at] + "/28"]
         assert tunnel_values(cluster / host, "PublicKey") == keys[:at] + keys[at + 1:]
         assert tunnel_values(cluster / host, "AllowedIPs") == [address + "/32" for address in addresses[:at] + addresses[at + 1:]]
+        assert f"LOCKSTEP_AUTH_HOME={':9110,'.join(addresses)}:9110\n" in (cluster / host / "auth-home.env").read_text()
         assert 1408 + 28 <= int(tunnel_values(cluster / host, "MTU")[0]) <= 1500 - 60
     assert tunnel_values(cluster / MEMBERS[1], "Endpoint") == ["10.0.0.1:9099", "[2001:db8::3]:9099", "192.0.2.4:9099"]
     assert tunnel_values(cluster / STANDBY, "Endpoint")[0] == "a.example.com:9099"
@@ -101,8 +106,21 @@ def test_prometheus_accepts_its_configuration(cluster):
 def test_the_auth_store_has_the_operator_and_the_admin_key(cluster):
     store = cluster / MEMBERS[0]
     (store / "auth-master.key").rename(store / "master.key")
+    (store / "first-records.db").rename(store / "auth.db")
     key = json.loads((cluster / "keys.json").read_text())["admin"]["apiKey"]
     assert re.search(f"{key} .*permissions=READ,ADMIN", lockstep(store, "auth --data . key list olga").stdout)
+
+
+@pytest.mark.parametrize("release", [None, "a78fe3f"])
+def test_install_reads_complete_bundles_of_both_formats(tmp_path, release):
+    program = unpack(release, tmp_path) if release else LOCKSTEP
+    subprocess.run([program, "cluster", "init", "--operator", "olga", *THREE.split()], cwd=tmp_path, input=b"correct horse battery", check=True)
+    for host in THREE.split():
+        # The settings are checked once the bundle is read, and before anything on this machine is touched.
+        (tmp_path / "cluster" / host / "node.toml").write_text("[nonsense]\n")
+        assert "nonsense" in lockstep(tmp_path, f"cluster install cluster/{host}").stderr
+    (tmp_path / "cluster/192.0.2.1/auth-master.key").write_bytes(b"cut")
+    assert "auth-master.key is damaged" in lockstep(tmp_path, "cluster install cluster/192.0.2.1").stderr
 
 
 def test_five_hosts_with_options(tmp_path):

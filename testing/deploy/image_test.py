@@ -36,6 +36,13 @@ def command_of(subcommand):
     return re.search(rf"^ +command: ({subcommand} .*)$", (EXAMPLE / "compose.yml").read_text(), re.MULTILINE)[1].split()
 
 
+def auth_variables():
+    """Returns the environment that compose.yml gives the Auth service."""
+    found = re.findall(r'^ +(LOCKSTEP_AUTH_\w+): (?:"\$\{\w+-)?([^}\n]+)', (EXAMPLE / "compose.yml").read_text(), re.MULTILINE)
+    assert len(found) == 2
+    return [f"{name}={value}" for name, value in found]
+
+
 class Image(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -82,6 +89,7 @@ class Image(unittest.TestCase):
         spec = json.loads((self.disk.path / "bundle/config.json").read_text())
         self.assertEqual(spec["process"]["user"]["uid"], USER)
         spec["process"].update(args=["lockstep", *command], terminal=False)
+        spec["process"]["env"] += auth_variables()
         spec["root"] = {"path": str(self.disk.path / "bundle/rootfs"), "readonly": True}
         spec["hostname"] = name
         spec["linux"] = {"namespaces": [{"type": kind} for kind in ("pid", "ipc", "uts", "mount")] + [{"type": "network", "path": f"/run/netns/{name}"}]}
@@ -102,7 +110,8 @@ class Image(unittest.TestCase):
         return process
 
     def execute(self, name, *command, **options):
-        return run("crun", "--cgroup-manager=disabled", "exec", f"--user={USER}:{USER}", name, "lockstep", *command, **options)
+        return run("crun", "--cgroup-manager=disabled", "exec", f"--user={USER}:{USER}", *(f"--env={one}" for one in auth_variables()), name,
+                   "/usr/bin/lockstep", *command, **options)
 
     def leader(self):
         return next((name for name in NODES if fetch(f"http://{SERVICES[name]}:8080/leaderz")), None)
@@ -121,6 +130,7 @@ class Image(unittest.TestCase):
 
         wait_until(self.leader, tail)
         wait_until(lambda: all(fetch(f"http://{SERVICES[name]}:8080/healthz") for name in NODES), tail)
+        wait_until(lambda: fetch(f"http://{SERVICES['lockstep-auth']}:8070/healthz"), tail)
         service = ("auth", "--data", "/var/lib/lockstep/auth")
         self.execute("lockstep-auth", *service, "user", "create", "olga", "--operator", input="correct horse battery\n")
         key = dict(line.split("=", 1) for line in self.execute("lockstep-auth", *service, "key", "create", "olga", "--permissions", "READ,ADMIN").splitlines() if "=" in line)

@@ -92,6 +92,10 @@ class Site(unittest.TestCase):
         with contextlib.suppress(OSError):
             return self.request(*arguments, **options)
 
+    def log_in(self, host):
+        wait_until(lambda: self.try_request(host, "/healthz", 8070), host.journal)
+        wait_until(lambda: self.try_request(host, "/auth/v1/login", 8070, json.dumps({"name": "olga", "password": PASSWORD})), host.journal)
+
     def trades(self, host):
         return len(json.loads(self.try_request(host, "/api/v3/trades?symbol=ZTESTAZTESTB") or "[]"))
 
@@ -109,7 +113,6 @@ class ThreeHosts(Site):
     def setUpClass(cls):
         super().setUpClass()
         cls.operate(commands(CREATE))
-        # The host of the Auth service comes last, which is the hardest order.
         cls.installed = [cls.install(host) for host in reversed(cls.members)]
         cls.traded = cls.operate(commands(TRADE))
 
@@ -152,7 +155,7 @@ class ThreeHosts(Site):
 
     def test_prometheus_targets_serve_metrics(self):
         targets = re.findall(r'"192\.0\.2\.(\d):(80\d0)"', self.operator.path("cluster/prometheus.yml").read_text())
-        self.assertEqual(len(targets), 4)
+        self.assertEqual(len(targets), 6)
         for number, port in targets:
             self.assertIn("lockstep_", self.request(self.members[int(number) - 1], "/metrics", port))
 
@@ -244,11 +247,11 @@ class ThreeHosts(Site):
         self.trade(self.members)
         for host in self.members:
             self.assertIn("drop", self.operator.run(f"ssh root@{host.address} nft list table inet lockstep"))
-        self.members[0].run("systemctl is-active lockstep-auth")
+            self.log_in(host)
 
     def test_installing_again_keeps_edits_and_processes_and_renews_certificates(self):
         host = self.members[0]
-        state = "cat /etc/lockstep/node.toml; systemctl show -p InvocationID lockstep-node lockstep-auth wg-quick@lockstep; stat -c %i /var/lib/lockstep-auth/auth.db"
+        state = "cat /etc/lockstep/node.toml; systemctl show -p InvocationID lockstep-node lockstep-auth wg-quick@lockstep; stat -c %i /var/lib/lockstep-auth/master.key"
         before = host.run(f"echo '# edited' >>/etc/lockstep/node.toml; chown root /etc/lockstep/key.pem; chmod 644 /etc/lockstep/key.pem; {state}")
         self.operate(commands("Certificates"))
         self.copy_bundle(host, host)
@@ -283,19 +286,19 @@ class ThreeHosts(Site):
 
     def test_the_first_host_is_replaced(self):
         host, install = self.members[0], commands(INSTALL)[1]
-        host.run("systemctl stop lockstep-auth")
-        self.operator.run(f"mkdir saved; scp -p root@{host.address}:/var/lib/lockstep-auth/{{auth.db,master.key}} saved")
+        auth = "env $(cat /etc/lockstep/auth-home.env) lockstep auth --data /var/lib/lockstep-auth"
+        host.run(f"{auth} user create rita", PASSWORD + "\n")
         host.destroy()
+        self.log_in(self.members[1])
         host.boot()
         self.copy_bundle(host, host)
         self.install(host, slice(1))
-        self.refuses(host, install, "the cluster has run before")
-        host.run(install + " --no-start")
-        self.operator.run(f"scp -p saved/* root@{host.address}:/var/lib/lockstep-auth")
         self.assertRegex(host.run(f"mount -o remount,size=64m /dev/shm; {install}", code=1), "FAULT +shared memory")
         host.run("systemctl is-active lockstep-node", code=3)
         host.run(f"mount -o remount,size=1g /dev/shm; {install}")
         self.trade(self.members)
+        self.log_in(host)
+        self.assertIn("rita", host.run(f"{auth} user list"))
 
 
 class WithStandby(Site):
@@ -311,7 +314,10 @@ class WithStandby(Site):
         for host in self.members:
             host.power_off()
         self.fourth.run("systemctl stop lockstep-node; lockstep cluster promote --config /etc/lockstep/node.toml; systemctl start lockstep-node")
+        reconcile = f"lockstep --ca cluster/ca.pem admin --http https://{self.fourth.address}:8080 --keys cluster/keys.json reconcile --apply"
+        wait_until(lambda: self.operator.attempt(reconcile).returncode == 0, self.fourth.journal)
         self.operator.run(f"echo https://{self.fourth.address}:8080 >cluster/members.txt")
+        self.log_in(self.fourth)
         self.trade([self.fourth])
 
 
