@@ -57,6 +57,12 @@ soak_upgrades() {
     stage upgrades build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_live_upgrade.py
 }
 
+soak_continuity() {
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  LOCKSTEP_CONTINUITY_FULL=1 LOCKSTEP_SHIPPED_TIMEOUTS=1 stage continuity build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_continuity.py
+}
+
 soak_greedy() {
   compile release fairness_test
   LOCKSTEP_GREEDY_SEEDS=$rounds stage greedy-engine build/release/fairness_test --gtest_filter=GreedyCustomer.FindsNothing
@@ -105,4 +111,4 @@ soak_conda() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody fix upgrades greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix upgrades continuity greedy asan tsan fuzz tidy arm64 conda operators" "$@"
