@@ -15,8 +15,7 @@ enum class ContinuityGuard : std::uint8_t {
   // Responses that wait for the off-site position.
   kHoldClaim,           // a claim, and the list of claimed withdrawals
   kHoldDeposit,         // a credited deposit
-  kHoldOpenTransfers,   // the source's open transfers
-  kHoldSettledMark,     // the source's `settled` mark
+  kHoldOpenTransfers,   // the source's open transfers, and its `settled` mark
   kHoldTransferResult,  // the target's result for a transfer
   kHoldMigration,       // each migration step and state
   kHoldDepositAddress,  // a customer's new deposit address

@@ -14,6 +14,7 @@
 
 #include "base/leadership.h"
 #include "gateway/cluster_addresses.h"
+#include "gateway/offsite/offsite_position.h"
 
 namespace lockstep {
 
@@ -34,6 +35,7 @@ class ClusterMembership {
 
   [[nodiscard]] Leadership& leadership() { return leadership_; }
   [[nodiscard]] const Leadership& leadership() const { return leadership_; }
+  [[nodiscard]] OffsitePosition& offsite() { return offsite_; }
   [[nodiscard]] std::int32_t self() const { return self_; }
   [[nodiscard]] const ClusterAddresses& addresses() const { return addresses_; }
 
@@ -66,6 +68,7 @@ class ClusterMembership {
   const ClusterAddresses addresses_;
   const std::int32_t self_;
   std::atomic<std::int64_t> term_{0};
+  OffsitePosition offsite_;
 };
 
 // Returns the JSON members that identify the leader, without braces:

@@ -149,6 +149,7 @@ void ExchangeProcess::AddGatewayMetrics() {
   AddOrderMetrics(metrics_, "http", binance_->latencies());
   AddOrderMetrics(metrics_, "sbe", sbe_.latencies());
   AddAdminMetrics(metrics_, admin_->counters(), *audit_);
+  AddPaymentMetrics(metrics_, admin_->ages());
   keys_->AddMetrics(metrics_);
   if (membership_ != nullptr) {
     AddClusterMetrics(metrics_, {.cluster = *membership_,

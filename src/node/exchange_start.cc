@@ -191,7 +191,8 @@ void ExchangeProcess::AttachRole() {
                  .dev_setup = dev_setup_,
                  .listen_keys = *listen_keys_,
                  .listen_key_sync = *listen_key_sync_,
-                 .loop = first_trading_loop()});
+                 .loop = first_trading_loop(),
+                 .membership = membership_.get()});
 }
 
 Status ExchangeProcess::Recover() {

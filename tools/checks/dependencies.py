@@ -80,14 +80,14 @@ LAYERS = {
     "market_data/streams": "market .",
     "history": "api blocks|records store folds .",
     "client": ". rest",
-    "gateway": "shares .",
+    "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "actions .",
     "auth_service": "credentials . http",
     "traffic": ". replay",
     "backup": ". shipping store",
     "demo": ". custody|launch",
-    "node": "config|metrics cluster dev services recovery standby promotion member roles . doctor",
+    "node": "config|metrics cluster dev services recovery standby promotion offsite member roles . doctor",
     "apps": "common . admin|inspect|top setup|store cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.

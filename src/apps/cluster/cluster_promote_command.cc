@@ -3,16 +3,22 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <cstdint>
 #include <string>
 
 #include "apps/common/command_error.h"
+#include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
+#include "base/time_units.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_addresses.h"
 #include "node/promotion/fence.h"
 #include "node/promotion/promotion.h"
+#include "node/services/member_key.h"
 
 namespace lockstep {
 namespace {
@@ -22,7 +28,7 @@ struct PromoteArguments {
   PromotionOptions options;
 };
 
-// Both commands call the members as the node with these settings would.
+// These commands call the members as the node with these settings would.
 Status AdoptNodeSettings(const std::string& path, ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(path, config));
   return config.trusted_ca.empty() ? Status::Ok() : TrustOnly(config.trusted_ca);
@@ -92,6 +98,38 @@ int RunWaiveLease(const std::string& config_path) {
   return exit_code;
 }
 
+int RunWaiveOffsite(const std::string& config_path) {
+  constexpr std::uint32_t kWaiverTimeoutMs = 5'000;
+  ExchangeConfig config;
+  if (const Status status = AdoptNodeSettings(config_path, config); !status.ok()) {
+    return FailCommand("cluster", status);
+  }
+  if (!config.standby && config.offsite_store.empty()) {
+    return FailCommand("cluster", config_path + " has no [standby] and no offsite_store",
+                       kExitBadInput);
+  }
+  const auto credentials = MemberCredentials(config);
+  if (!credentials) {
+    return FailCommand("cluster", credentials.error());
+  }
+  int exit_code = 0;
+  for (const ClusterMember& member : config.members) {
+    const RestRequest request =
+        MakeSignedRequest(RestMethod::kPost, "/cluster/v1/offsite/waiver", {}, *credentials,
+                          SystemClock().WallNs() / kNsPerUs, kWaiverTimeoutMs);
+    const auto response = RestClient(PeerAddressOf(member)).Send(request, kWaiverTimeoutMs);
+    if (response && response->status == 200) {
+      fmt::print("member {} pays without the second site until that site has caught up\n",
+                 member.id);
+    } else {
+      PrintError("cluster", fmt::format("member {}: {}", member.id,
+                                        response ? response->body : response.error().message()));
+      exit_code = kExitFailed;
+    }
+  }
+  return exit_code;
+}
+
 }  // namespace
 
 void AddPromoteCommands(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
@@ -106,6 +144,8 @@ void AddPromoteCommands(CLI::App& cluster, const std::shared_ptr<ClusterArgument
                      "New directory for a seed from which more members start; default: one member");
   promote.add_flag("--force", own->options.force,
                    "Go on even if the old cluster responds but cannot be fenced or drained");
+  promote.add_option("--s3-settings", own->options.s3_settings,
+                     "File with the AWS_* variables for offsite_store; default: the environment");
   promote.final_callback(
       [own, arguments, &exit_code] { exit_code = RunPromote(*own, arguments->json); });
 
@@ -115,6 +155,14 @@ void AddPromoteCommands(CLI::App& cluster, const std::shared_ptr<ClusterArgument
            ->fallthrough();
   waive.add_option("--config", own->config, "Settings of a member")->required();
   waive.final_callback([own, &exit_code] { exit_code = RunWaiveLease(own->config); });
+
+  CLI::App& offsite =
+      *cluster
+           .add_subcommand("waive-offsite",
+                           "Move money again without waiting for a dead second site")
+           ->fallthrough();
+  offsite.add_option("--config", own->config, "Settings of a member")->required();
+  offsite.final_callback([own, &exit_code] { exit_code = RunWaiveOffsite(own->config); });
 }
 
 }  // namespace lockstep

@@ -22,6 +22,7 @@
 #include "apps/store/backup_state.h"
 #include "apps/store/base_uploader.h"
 #include "apps/store/log_uploader.h"
+#include "apps/store/store_reporter.h"
 #include "backup/store/store_catalog.h"
 #include "backup/store/store_identity.h"
 #include "base/clock.h"
@@ -123,15 +124,15 @@ struct BackupMonitor {
 }
 
 // After a stop request, stores one more segment and returns the outcome.
-Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, std::int64_t interval_ns,
-                      BackupState& state) {
+Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, StoreReporter& reporter,
+                      std::int64_t interval_ns, BackupState& state) {
   constexpr std::int64_t kRoundsPerProgress = 10;
   const SystemClock clock;
   for (std::string last_error;;) {
     const bool is_last = stop;
     const std::int64_t next_ns = clock.MonotonicNs() + interval_ns;
     const auto has_caught_up = log.Round();
-    Status status = has_caught_up ? Status::Ok() : has_caught_up.error();
+    Status status = has_caught_up ? log.ConfirmTo(reporter) : has_caught_up.error();
     if (status.ok() && (is_last || state.rounds % kRoundsPerProgress == 1)) {
       status = log.SaveProgress();
     }
@@ -144,7 +145,9 @@ Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, std::int6
                "log backup: " + (status.ok() ? "working again" : status.message()));
     }
     while (has_caught_up.value_or(true) && !stop && clock.MonotonicNs() < next_ns) {
-      std::this_thread::sleep_for(std::chrono::milliseconds(20));
+      if (reporter.AwaitDemand(std::chrono::milliseconds(20))) {
+        break;
+      }
     }
   }
 }
@@ -185,7 +188,9 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   std::fflush(stdout);
   monitor.loop.Start();
   std::thread([&] { UploadBasesForever(bases, state); }).detach();
-  const Status ended = UploadLogUntil(stop, log, arguments.log_interval_ns, state);
+  StoreReporter reporter(source, arguments.location);
+  reporter.Start();
+  const Status ended = UploadLogUntil(stop, log, reporter, arguments.log_interval_ns, state);
   if (!ended.ok()) {
     LogError("backup", "{}", ended.message());
   }

@@ -38,6 +38,7 @@ Status LogUploader::TrackEntries(const LogChunk& chunk, LastEntry& last, std::in
   return chunk.Visit([&](const LogEntry& entry) {
     last = {.after = std::max(last.position, chunk.header().from),
             .position = entry.position,
+            .time_ns = entry.time_ns,
             .hash = HashOfEntry(entry.position, entry.time_ns, entry.bytes)};
     time_ns = std::max(time_ns, entry.time_ns);
   });
@@ -176,6 +177,18 @@ Result<bool> LogUploader::Round() {
     unsaved_ = {.position = state_.log_end, .time_ns = leader.wall_ns};
   }
   return has_caught_up;
+}
+
+Status LogUploader::ConfirmTo(StoreReporter& reporter) {
+  if (!reporter.is_named() || !state_.HasBaseForLog()) {
+    return Status::Ok();
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const bool is_fenced, IsStoreFenced(store_));
+  if (is_fenced) {
+    return {StatusCode::kUnavailable, "the standby was promoted, so the store confirms no payment"};
+  }
+  reporter.Confirm(last_.position, last_.time_ns);
+  return Status::Ok();
 }
 
 Status LogUploader::SaveProgress() {

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "apps/store/backup_state.h"
+#include "apps/store/store_reporter.h"
 #include "backup/shipping/log_chunk.h"
 #include "backup/shipping/log_follower.h"
 #include "backup/store/object_store.h"
@@ -32,12 +33,15 @@ class LogUploader {
   // does not continue the stored log, and never will. Retry after any other error.
   [[nodiscard]] Result<bool> Round();
   Status SaveProgress();
+  // Call after a successful Round. Confirms the stored log, if it can be restored and has no fence.
+  Status ConfirmTo(StoreReporter& reporter);
 
  private:
   // The last stored entry, which the cluster must have too.
   struct LastEntry {
     std::int64_t after = 0;  // the log has no entry between this position and the entry
     std::int64_t position = 0;
+    std::int64_t time_ns = 0;
     std::uint64_t hash = 0;
   };
 

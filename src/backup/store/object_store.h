@@ -5,6 +5,7 @@
 // Threads: not thread-safe; each thread opens the store for itself.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,5 +28,10 @@ class ObjectStore {
   // Succeeds if there is no such object.
   virtual Status Remove(const std::string& key) = 0;
 };
+
+// `location` is a directory or s3://BUCKET/PREFIX; s3_settings.h explains the file `s3_settings`.
+// Touches nothing yet. Errors: kInvalidArgument.
+[[nodiscard]] Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const std::string& location,
+                                                                   const std::string& s3_settings);
 
 }  // namespace lockstep

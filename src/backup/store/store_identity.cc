@@ -1,6 +1,7 @@
 #include "backup/store/store_identity.h"
 
 #include <cstdint>
+#include <expected>
 
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
@@ -9,6 +10,7 @@ namespace lockstep {
 namespace {
 
 constexpr const char* kStoreIdentityKey = "store.json";
+constexpr const char* kStoreFenceKey = "fence";
 constexpr std::int64_t kStoreVersion = 1;
 
 }  // namespace
@@ -56,6 +58,18 @@ Status ClaimStore(ObjectStore& store, const std::string& cluster_id) {
   });
   LOCKSTEP_RETURN_IF_ERROR(store.PutIfAbsent(kStoreIdentityKey, text));
   return CheckStoreCluster(store, cluster_id);  // another cluster's backup may have been first
+}
+
+Status FenceStore(ObjectStore& store) {
+  return store.Put(kStoreFenceKey, "the standby has replaced this store's cluster\n");
+}
+
+Result<bool> IsStoreFenced(ObjectStore& store) {
+  const auto fence = store.Get(kStoreFenceKey);
+  if (!fence && fence.error().code() != StatusCode::kNotFound) {
+    return std::unexpected(fence.error());
+  }
+  return fence.has_value();
 }
 
 }  // namespace lockstep

@@ -17,4 +17,9 @@ Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id);
 // the location holds something else.
 Status ClaimStore(ObjectStore& store, const std::string& cluster_id);
 
+// A promotion fences the store and then lists it. The backup uploads and then looks for the fence,
+// before it confirms a payment. So the promotion finds every entry that the store has confirmed.
+Status FenceStore(ObjectStore& store);
+[[nodiscard]] Result<bool> IsStoreFenced(ObjectStore& store);
+
 }  // namespace lockstep

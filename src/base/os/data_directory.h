@@ -48,6 +48,8 @@ inline constexpr Part kFence{"fence"};
 inline constexpr Part kPredecessorFence{"predecessor-fence"};
 inline constexpr Part kGrantedLease{"granted-lease"};
 inline constexpr Part kLeaseWaived{"lease-waived"};
+inline constexpr Part kOffsiteWaived{"offsite-waived"};
+inline constexpr Part kStandbyStore{"standby-store"};  // the standby's `offsite_store`
 inline constexpr Part kPromotion{"promotion.json"};
 inline constexpr Part kPartitionMap{"partition-map"};
 inline constexpr Part kCoordinatorStore{"coordinator.db"};

@@ -9,13 +9,16 @@
 #include "gateway/admin/actions/admin_action.h"
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/actions/admin_error.h"
+#include "gateway/admin/actions/irreversible_acts.h"
 #include "gateway/admin/admin_audit.h"
 #include "gateway/admin/admin_executor.h"
 #include "gateway/admin/admin_reads.h"
 #include "gateway/admin/money_reads.h"
 #include "gateway/admin/operator_request.h"
+#include "gateway/admin/payment_ages.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/leader_router.h"
+#include "gateway/api/offsite_replies.h"
 #include "gateway/api/parameters.h"
 #include "gateway/gateway_limits.h"
 
@@ -89,8 +92,11 @@ class AdminGateway::Impl final : public HttpHandler {
                  counters_),
         reads_(reference_, queries_, deps.audit, deps.history, trading_,
                static_cast<std::uint64_t>(deps.clock.WallNs())),
-        money_reads_(deps, queries_) {
+        money_reads_(deps, queries_),
+        offsite_(router_.cluster(), deps.clock, trading_),
+        ages_(queries_, deps.clock) {
     trading_.Every(kGatewayTick, [this] { OnTick(); });
+    trading_.Every(std::chrono::seconds(2), [this] { CheckAges(); });
   }
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
@@ -127,6 +133,7 @@ class AdminGateway::Impl final : public HttpHandler {
   }
 
   [[nodiscard]] const GatewayCounters& counters() const { return counters_; }
+  [[nodiscard]] const PaymentAges& ages() const { return ages_; }
 
  private:
   void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request) {
@@ -139,6 +146,9 @@ class AdminGateway::Impl final : public HttpHandler {
       return;
     }
     call.identity = *received.identity();
+    if (const IrreversibleAct* const act = FindIrreversibleAct(endpoint.id)) {
+      call.reply = offsite_.InFrontOf(std::move(call.reply), act->bodies);
+    }
     if (!endpoint.action.empty() && executor_.RespondIfDuplicate(call)) {
       return;
     }
@@ -257,9 +267,16 @@ class AdminGateway::Impl final : public HttpHandler {
     call.Reject(error);
   }
 
+  void CheckAges() {
+    const bool leads = in_flight_.AcceptsCommands() && !executor_.refusal();
+    ages_.CheckTransfers(leads && partition_ != nullptr);
+    ages_.CheckClaims(leads && !reference_.custody_terms().empty());
+  }
+
   void OnTick() {
     executor_.OnTick();
-    if (drained_ != nullptr && executor_.in_flight() == 0 && queries_.in_flight() == 0) {
+    if (drained_ != nullptr && executor_.in_flight() == 0 && queries_.in_flight() == 0 &&
+        offsite_.empty()) {
       std::exchange(drained_, nullptr)->set_value();
     }
   }
@@ -278,6 +295,8 @@ class AdminGateway::Impl final : public HttpHandler {
   EngineQueries queries_;
   AdminReads reads_;
   MoneyReads money_reads_;
+  OffsiteReplies offsite_;
+  PaymentAges ages_;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
 };
 
@@ -289,5 +308,6 @@ HttpHandler& AdminGateway::handler() { return *impl_; }
 void AdminGateway::SetRefusal(TradingRefusal refusal) { impl_->SetRefusal(refusal); }
 bool AdminGateway::Drain(std::int64_t timeout_ns) { return impl_->Drain(timeout_ns); }
 const GatewayCounters& AdminGateway::counters() const { return impl_->counters(); }
+const PaymentAges& AdminGateway::ages() const { return impl_->ages(); }
 
 }  // namespace lockstep

@@ -7,7 +7,7 @@
 // Lifetime: construct it after the Binance gateway and before the loop starts. Destroy it before
 // that gateway, after the loop and the audit log have stopped.
 //
-// Threads: any thread may call SetRefusal, Drain and counters().
+// Threads: any thread may call SetRefusal, Drain, counters() and ages().
 #pragma once
 
 #include <cstdint>
@@ -29,6 +29,8 @@
 #include "routing/partition_view.h"
 
 namespace lockstep {
+
+class PaymentAges;
 
 class AdminGateway {
  public:
@@ -59,6 +61,7 @@ class AdminGateway {
   bool Drain(std::int64_t timeout_ns);
 
   [[nodiscard]] const GatewayCounters& counters() const;
+  [[nodiscard]] const PaymentAges& ages() const;
 
  private:
   class Impl;

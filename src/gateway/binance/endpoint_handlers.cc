@@ -26,13 +26,13 @@ EndpointHandler FixedResponse(std::string_view body) {
 
 EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& feed,
                                    ListenKeys& listen_keys, IoThread& trading, const KeyStore& keys,
-                                   const std::string& data_directory)
+                                   const std::string& data_directory, ClusterMembership* cluster)
     : context_(context),
       market_(context, feed, trading),
       exchange_info_(context.state, trading),
       futures_market_(context, trading),
       listen_keys_(listen_keys, context.state.clock, trading),
-      capital_(context, keys),
+      capital_(context, keys, cluster, trading),
       sub_accounts_(context, keys),
       statements_(context, trading, data_directory) {
   // The WebSocket session handles its own methods, so they have no row.

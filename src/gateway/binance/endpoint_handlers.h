@@ -33,7 +33,8 @@ namespace lockstep {
 class EndpointHandlers {
  public:
   EndpointHandlers(const EndpointContext& context, StreamFeed& feed, ListenKeys& listen_keys,
-                   IoThread& trading, const KeyStore& keys, const std::string& data_directory);
+                   IoThread& trading, const KeyStore& keys, const std::string& data_directory,
+                   ClusterMembership* cluster);
   EndpointHandlers(const EndpointHandlers&) = delete;
   EndpointHandlers& operator=(const EndpointHandlers&) = delete;
 

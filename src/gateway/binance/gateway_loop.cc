@@ -66,7 +66,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       guard_(state_.limits, shared.counters.addresses_banned, around.is_operator),
       handlers_(
           {.state = state_, .submitter = submitter_, .history = history_, .queries = queries_},
-          around.feed, *listen_keys_, trading_, around.keys, config.data_directory),
+          around.feed, *listen_keys_, trading_, around.keys, config.data_directory, around.cluster),
       core_({.state = state_,
              .authorization = authorization_,
              .submitter = submitter_,

@@ -19,23 +19,26 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
                            OnAnnounced(session, intent);
                          })),
       reader_(reader),
-      services_({.limits = shared.config.limits,
-                 .clock = clock_,
-                 .keys = shared.keys,
-                 .commands = shared.commands,
-                 .queries = shared.queries,
-                 .reader = reader,
-                 .node = shared.config.node,
-                 .market_data = shared.market_data,
-                 .market_data_sink = this,
-                 .counters = shared.counters,
-                 .cluster_counters = shared.cluster_counters,
-                 .cluster = shared.cluster,
-                 .audited = audited_.get(),
-                 .partition = shared.partition,
-                 .feed_packets = shared.config.feed_packets,
-                 .shares = shared.config.shares,
-                 .meters_disk = ids.first % ids.step == 0}),
+      services_(
+          {.limits = shared.config.limits,
+           .clock = clock_,
+           .keys = shared.keys,
+           .commands = shared.commands,
+           .queries = shared.queries,
+           .reader = reader,
+           .node = shared.config.node,
+           .market_data = shared.market_data,
+           .market_data_sink = this,
+           .counters = shared.counters,
+           .cluster_counters = shared.cluster_counters,
+           .cluster = shared.cluster,
+           .audited = audited_.get(),
+           .partition = shared.partition,
+           .feed_packets = shared.config.feed_packets,
+           .shares = shared.config.shares,
+           .meters_disk = ids.first % ids.step == 0,
+           .after = [this](auto delay,
+                           std::function<void()> work) { thread_.After(delay, std::move(work)); }}),
       table_(thread_, clock_,
              {.connections_open = shared.counters.connections_open,
               // Sessions count their own received bytes.
@@ -166,7 +169,7 @@ bool SbeLoop::AnythingInFlight() const {
       return true;
     }
   }
-  return !services_.cancels.empty();
+  return !services_.cancels.empty() || !services_.held_responses.empty();
 }
 
 void SbeLoop::AdvanceDrain() {

@@ -339,7 +339,11 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
     return;
   }
   if (event.own && !event.is_query_response && !is_due_work) {
+    const bool is_held = (permissions_ & kPermissionAdmin) != 0 && commands_.HoldForOffsite(event);
     commands_.OnCommandEvent(event);
+    if (is_held) {
+      return;
+    }
   }
   if (state_ == State::kLoggingOn) {
     if (event.template_id == sbe::QueryEnd::sbeTemplateId()) {

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/continuity_guards.h"
 #include "base/time_units.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
@@ -31,6 +32,8 @@ constexpr std::uint32_t kBackPressureRetryMs = 10;
 // An election takes tenths of a second.
 constexpr std::uint32_t kNoLeaderRetryMs = 50;
 constexpr std::string_view kUnknownText = "outcome unknown, retry with the same request id";
+constexpr std::string_view kNotOffsiteText =
+    "the second site has not confirmed, retry with the same request id";
 
 bool AdjustsBalance(std::uint16_t template_id) {
   return template_id == sbe::Deposit::sbeTemplateId() ||
@@ -370,6 +373,46 @@ void SessionCommands::OnCommandEvent(const PrivateEvent& event) {
     commands_.Remove(oldest);
     SendHeld();
   }
+}
+
+bool SessionCommands::HoldForOffsite(const PrivateEvent& event) {
+  // The numbered events of the operator's own account must stay in order with its orders' reports.
+  if (!services_.held_responses.MustWait() || !HasGuard(ContinuityGuard::kHoldAdminPayment) ||
+      (event.private_sequence != 0 && event.account == session_.account_ && session_.MayRead())) {
+    return false;
+  }
+  const RequestId id = RequestIdOfEvent(event.message());
+  const auto command = std::ranges::find(commands_, id, &SentCommand::request_id);
+  if (command == commands_.end() || !AdjustsBalance(command->template_id)) {
+    return false;
+  }
+  if (alive_ == nullptr) {
+    alive_ = std::make_shared<bool>();
+  }
+  services_.held_responses.Hold(
+      [this, alive = std::weak_ptr(alive_), id, template_id = command->template_id,
+       framed = std::vector(event.framed.begin(), event.framed.end())](bool is_covered) {
+        if (alive.expired() || session_.state() != Session::State::kActive) {
+          return;
+        }
+        if (!is_covered) {
+          session_.Send(MakeSessionReject({.request_id = id,
+                                           .error = Error::OUTCOME_UNKNOWN,
+                                           .template_id = template_id,
+                                           .closing = false,
+                                           .retry_after_ms = 0,
+                                           .text = kNotOffsiteText})
+                            .bytes());
+        } else if (session_.MayRead()) {
+          session_.Send(framed);
+        } else {
+          EventFeed::AppendWithoutNumber(framed, session_.outbound_);
+          session_.OnQueued();
+        }
+        Count(services_.counters.private_events_sent, is_covered ? 1 : 0);
+        session_.FlushEvents();
+      });
+  return true;
 }
 
 // The one report also responds to the request's repeats. A command without an id has none.

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -53,6 +54,9 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
 
   // Stops tracking the command that this event responds to.
   void OnCommandEvent(const PrivateEvent& event);
+  // Call before OnCommandEvent. Returns true if the event responds to a credit or a
+  // debit, and will be sent once the second site has its entry. Later responses overtake it.
+  [[nodiscard, gnu::noinline]] bool HoldForOffsite(const PrivateEvent& event);
   // Stops tracking a CancelAll that has ended in a later entry. Returns false if this session had
   // not sent it, or has already reported its outcome as unknown.
   [[nodiscard]] bool OnCancelAllEnd(const PrivateEvent& report);
@@ -122,7 +126,8 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   std::deque<Held> held_;
   // The outstanding sequenced requests of each series, keyed by the high half of the request id.
   std::map<std::uint64_t, RequestWindow> series_;
-  std::size_t queries_ = 0;  // held or submitted
+  std::size_t queries_ = 0;      // held or submitted
+  std::shared_ptr<bool> alive_;  // held responses may outlive the session
 
   bool sequences_requests_ = false;
   bool flags_resends_ = false;   // the client flags its resends (kCommandResumes)

@@ -19,6 +19,8 @@ SessionServices::SessionServices(const Parts& parts)
       cluster_counters(parts.cluster_counters),
       in_flight(parts.cluster, parts.clock, cluster_counters),
       held_queries(parts.cluster == nullptr ? nullptr : &parts.cluster->leadership()),
+      held_responses(parts.cluster == nullptr ? nullptr : &parts.cluster->offsite(), parts.clock,
+                     parts.after),
       authenticator(parts.keys, parts.limits.timestamp_window_ns),
       ingress(parts.commands, parts.queries, parts.node, nullptr, &parts.keys),
       events(parts.limits.private_event_bytes),

@@ -26,6 +26,7 @@
 #include "gateway/gateway_counters.h"
 #include "gateway/gateway_limits.h"
 #include "gateway/ingress_adapter.h"
+#include "gateway/offsite/held_responses.h"
 #include "gateway/private_event_store.h"
 #include "gateway/sbe/audited_commands.h"
 #include "gateway/sbe/held_queries.h"
@@ -65,6 +66,7 @@ struct SessionServices final : EventObserver {
     const PacketStore* feed_packets = nullptr;  // null: this node has no UDP feed
     CustomerShares* shares = nullptr;           // null: customers have no limits
     bool meters_disk = false;                   // true on one loop of a node
+    HeldResponses::After after = nullptr;       // needed if the cluster has a second site
   };
   explicit SessionServices(const Parts& parts);
 
@@ -85,6 +87,7 @@ struct SessionServices final : EventObserver {
   ClusterCounters& cluster_counters;
   CommandsInFlight in_flight;
   HeldQueries held_queries;
+  HeldResponses held_responses;
   const Authenticator authenticator;
   IngressAdapter ingress;
   PrivateEventStore events;

@@ -83,6 +83,7 @@ std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
                            [&to](std::int64_t value) { to = static_cast<std::uint16_t>(value); });
   };
   return {
+      {"cluster", "offsite_store", setting::Text(config.offsite_store)},
       {"standby", "host", setting::Text(standby.host)},
       {"standby", "port", port(standby.port, setting::kLastPort)},
       {"standby", "peer_port", port(standby.peer_port, UINT16_MAX)},
@@ -330,6 +331,9 @@ std::string CheckThreads(const ExchangeConfig& config, const std::vector<const K
 // Returns what is wrong with [standby]; empty: nothing.
 std::string TakeStandby(ClusterMember standby, const std::vector<const Key*>& taken,
                         ExchangeConfig& config) {
+  if (!config.offsite_store.empty() && config.members.empty()) {
+    return "only a cluster has an offsite_store: add [[cluster.members]]";
+  }
   if (!config.is_standby && std::ranges::find(taken, "standby", &Key::section) == taken.end()) {
     return {};
   }

@@ -102,6 +102,8 @@ struct ExchangeConfig {
   bool is_standby = false;
   // The cluster takes orders for this long after it has last heard from the standby; 0: no limit.
   std::int64_t standby_lease_seconds = 0;
+  // The backup store that confirms payments (docs/offsite.md); empty: none.
+  std::string offsite_store;
   AeronOptions aeron;  // the process sets members, directory, clock and jars
   // The directory of the API keys; empty: the data directory.
   std::string key_directory;

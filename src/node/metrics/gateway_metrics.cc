@@ -4,6 +4,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/time_units.h"
+#include "gateway/admin/payment_ages.h"
 #include "gateway/shares/customer_share.h"
 #include "node/metrics/counter_metrics.h"
 
@@ -89,6 +91,15 @@ void AddOrderMetrics(Metrics& metrics, const char* gateway,
   stage("sequenced", &OrderLatencies::to_sequenced);
   stage("matched", &OrderLatencies::to_matched);
   stage("sent", &OrderLatencies::to_sent);
+}
+
+void AddPaymentMetrics(Metrics& metrics, const PaymentAges& ages) {
+  metrics.AddGauge("lockstep_oldest_transfer_seconds",
+                   "Age of the oldest open transfer to another cluster; 0 on a follower", {},
+                   [&ages] { return static_cast<double>(ages.transfer_age_ns()) / kNsPerSecond; });
+  metrics.AddGauge("lockstep_oldest_claim_seconds",
+                   "How long this leader has seen the oldest claim of a withdrawal", {},
+                   [&ages] { return static_cast<double>(ages.claim_age_ns()) / kNsPerSecond; });
 }
 
 void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const AuditLog& audit) {

@@ -13,6 +13,8 @@
 
 namespace lockstep {
 
+class PaymentAges;
+
 class CustomerShares;
 
 // lockstep_customer_…: how often each limit of [customers] has applied.
@@ -25,6 +27,7 @@ void AddOrderMetrics(Metrics& metrics, const char* gateway,
                      const std::vector<const OrderLatencies*>& latencies);
 // lockstep_admin_… and lockstep_audit_….
 void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const AuditLog& audit);
+void AddPaymentMetrics(Metrics& metrics, const PaymentAges& ages);
 
 // lockstep_cluster_…: the leader as this node knows it, and how the gateways handled requests while
 // this node was not the leader. All sources must outlive `metrics`. A standalone exchange has none

@@ -51,6 +51,10 @@ std::string SealFenceMessage(const MasterKey& key, std::string_view context,
     json.Field("waived", message.is_waived);
     json.Field("finalTerm", message.final_term);
     json.Field("finalPosition", message.final_position);
+    json.Field("wantedPosition", message.wanted_position);
+    json.Field("syncedPosition", message.synced_position);
+    json.Field("syncedTimeNs", message.synced_time_ns);
+    json.Field("store", message.store);
   });
   return Base64Encode(Seal(key, std::as_bytes(std::span(context)), std::as_bytes(std::span(text))),
                       Base64Form::kUrl);
@@ -77,6 +81,10 @@ std::optional<FenceMessage> UnsealFenceMessage(const MasterKey& key, std::string
   reader.Take("waived", message.is_waived);
   reader.Take("finalTerm", message.final_term);
   reader.Take("finalPosition", message.final_position);
+  reader.Take("wantedPosition", message.wanted_position);
+  reader.Take("syncedPosition", message.synced_position);
+  reader.Take("syncedTimeNs", message.synced_time_ns);
+  reader.Take("store", message.store);
   return message;
 }
 

@@ -55,6 +55,12 @@ struct FenceMessage {
   // Only a fenced leader reports these: its term, and the position of the last entry.
   std::int64_t final_term = -1;
   std::int64_t final_position = -1;
+  // A member's payments wait for this position. Only a standby responds, with its last synced entry
+  // (0: its digest is not verified), and with the backup store that its promotion would fence.
+  std::int64_t wanted_position = 0;
+  std::int64_t synced_position = -1;
+  std::int64_t synced_time_ns = 0;
+  std::string store{};
 };
 
 [[nodiscard]] std::string NewFenceNonce();

@@ -181,7 +181,12 @@ void FenceKeeper::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
 
 FenceMessage FenceKeeper::Respond(const FenceMessage& request) {
   if (config_.is_standby) {
-    return {.nonce = request.nonce, .lease_seconds = GrantLease(request)};
+    const CopyEnd end = copy_end_(request.wanted_position);
+    return {.nonce = request.nonce,
+            .lease_seconds = GrantLease(request),
+            .synced_position = end.position,
+            .synced_time_ns = end.time_ns,
+            .store = config_.offsite_store};
   }
   Learn(request);
   // The members of a promoted cluster share the duty of delivering its fence.

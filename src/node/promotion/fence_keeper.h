@@ -2,7 +2,7 @@
 //
 // - A member asks the standby's address and the other members for a fence, and the standby for a
 //   lease. It stores a fence, passes it on, and closes its IngressGate.
-// - A standby grants leases.
+// - A standby grants leases, and reports the end of its log.
 // - A member of the promoted cluster keeps delivering the fence to the old members.
 //
 // A node without a standby or a fence sends nothing.
@@ -11,12 +11,15 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "base/status.h"
+#include "gateway/offsite/offsite_rule.h"
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
@@ -37,6 +40,9 @@ class FenceKeeper final : public HttpHandler {
                                                                   const StateMachineDriver& driver,
                                                                   IngressGate& gate);
   ~FenceKeeper() override;
+
+  // A standby calls this before it serves. `copy_end` gets the position that a member waits for.
+  void SetCopy(std::function<CopyEnd(std::int64_t)> copy_end) { copy_end_ = std::move(copy_end); }
 
   // Serves kFencePath. Blocks on disk I/O only when it stores something new.
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
@@ -84,6 +90,7 @@ class FenceKeeper final : public HttpHandler {
   const std::int64_t log_base_;
   const Result<FenceChannel> channel_;
   IngressGate& gate_;
+  std::function<CopyEnd(std::int64_t)> copy_end_;
   IoThread loop_{"fence"};
   HttpClient client_{loop_};
 

@@ -1,11 +1,17 @@
 #include "node/promotion/old_cluster.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <thread>
 #include <utility>
 
 #include "backup/shipping/log_follower.h"
+#include "backup/store/object_store.h"
+#include "backup/store/store_catalog.h"
+#include "backup/store/store_identity.h"
+#include "backup/store/store_transfer.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_addresses.h"
 
@@ -106,6 +112,35 @@ Status OldCluster::FetchFrom(const std::string& address) {
     end = std::min(end, header.to == header.from ? header.to : header.committed);
   }
   return Status::Ok();
+}
+
+Status OldCluster::FenceAndDrainStore(const std::string& location, const std::string& s3_settings) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, OpenObjectStore(location, s3_settings));
+  LOCKSTEP_RETURN_IF_ERROR(CheckStoreCluster(*store, fmt::format("{:016x}", progress_.cluster_id)));
+  LOCKSTEP_RETURN_IF_ERROR(FenceStore(*store));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto catalog, ReadStoreCatalog(*store));
+  return VisitStoredLog(*store, catalog, log_.end(), catalog.End(),
+                        [this](const LogChunk& chunk) { return TakeRestOf(chunk); });
+}
+
+Status OldCluster::TakeRestOf(const LogChunk& chunk) {
+  LogChunkHeader header = chunk.header();
+  if (header.to <= log_.end()) {
+    return Status::Ok();
+  }
+  header.from = std::max(header.from, log_.end());
+  if (header.digest_position <= header.from) {
+    header.digest_position = 0;
+  }
+  LogChunkWriter writer;
+  LOCKSTEP_RETURN_IF_ERROR(chunk.Visit([&](const LogEntry& entry) {
+    if (entry.position > header.from) {
+      writer.Add(entry);
+    }
+  }));
+  const LogChunk rest = writer.Finish(header);
+  const auto appended = log_.Append(rest);
+  return appended ? ApplyChunk(rest, state_, progress_) : appended.error();
 }
 
 }  // namespace lockstep

@@ -33,6 +33,10 @@ class OldCluster {
   // Fences the members that respond, and fetches the rest of their log. Fails if a majority
   // responds but the end of the log could not be fetched.
   [[nodiscard]] Status FenceAndDrain(const Fence& fence);
+  // Fences the cluster's off-site store, and fetches what the standby lacks. Fails if the store is
+  // unreachable, belongs to another cluster, or does not continue the standby's log to its end.
+  [[nodiscard]] Status FenceAndDrainStore(const std::string& location,
+                                          const std::string& s3_settings);
 
   [[nodiscard]] const StandbyProgress& progress() const { return progress_; }
   [[nodiscard]] std::size_t fenced_members() const { return fenced_members_; }
@@ -46,6 +50,8 @@ class OldCluster {
   // Succeeds if one of the responding members does.
   [[nodiscard]] Status FetchFromAll();
   [[nodiscard]] Status FetchFrom(const std::string& address);
+  // Stores and applies the part of the chunk after the standby's log.
+  [[nodiscard]] Status TakeRestOf(const LogChunk& chunk);
 
   const FenceChannel& channel_;
   const Credentials credentials_;

@@ -155,6 +155,11 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto fence, Begin(old.progress()));
   LogInfo("promote", "fencing the old cluster");
   LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.FenceAndDrain(fence)));
+  if (!old.is_drained() && !config_.offsite_store.empty()) {
+    LogInfo("promote", "fencing the backup store, and fetching its log");
+    LOCKSTEP_RETURN_IF_ERROR(
+        UnlessForced(old.FenceAndDrainStore(config_.offsite_store, options_.s3_settings)));
+  }
   LOCKSTEP_RETURN_IF_ERROR(check_state());
   fenced_members_ = old.fenced_members();
   is_complete_ = old.is_drained();

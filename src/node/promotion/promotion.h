@@ -22,6 +22,8 @@ struct PromotionOptions {
   std::string seed;
   // Goes on although the old cluster responds and cannot be fenced or drained, or its digest differs.
   bool force = false;
+  // The file with the credentials for `offsite_store`; empty: the environment has them.
+  std::string s3_settings{};
 };
 
 // Reports its progress on stderr. kInvalidArgument: the settings or options are wrong.

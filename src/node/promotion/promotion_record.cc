@@ -64,6 +64,7 @@ Status ApplyPromotion(ExchangeConfig& config) {
   config.is_standby = false;
   config.standby.reset();
   config.standby_lease_seconds = 0;
+  config.offsite_store.clear();  // that store belongs to the old cluster
   return Status::Ok();
 }
 

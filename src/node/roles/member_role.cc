@@ -7,6 +7,8 @@
 #include "gateway/admin/cluster_handler.h"
 #include "node/config/network_path.h"
 #include "node/member/cluster_node.h"
+#include "node/offsite/offsite_handler.h"
+#include "node/offsite/offsite_keeper.h"
 #include "node/recovery/lost_parts.h"
 #include "node/recovery/node_heal.h"
 #include "node/roles/replica_role.h"
@@ -73,6 +75,7 @@ class MemberRole final : public ReplicaRole {
     routes.push_back({.path = "/cluster", .http = handler_.get(), .always_serves = true});
     routes.push_back(
         {.path = kListenKeySyncPath, .http = &parts().listen_key_sync, .always_serves = true});
+    AddOffsiteWait(metrics, routes);
     return ReplicaRole::AddServices(metrics, routes);
   }
 
@@ -137,6 +140,24 @@ class MemberRole final : public ReplicaRole {
     return sequencer_->applied_position();
   }
 
+  void AddOffsiteWait(Metrics& metrics, std::vector<WebRoute>& routes) {
+    offsite_ = std::make_unique<OffsiteKeeper>(config_, parts().clock, parts().driver,
+                                               parts().membership->offsite());
+    offsite_handler_ =
+        std::make_unique<OffsiteHandler>(OffsiteHandler::Parts{.config = config_,
+                                                               .clock = parts().clock,
+                                                               .keys = parts().keys.store(),
+                                                               .audit = parts().audit,
+                                                               .loop = parts().loop,
+                                                               .keeper = *offsite_});
+    offsite_->AddMetrics(metrics);
+    offsite_->Start([&loop = parts().loop, &handler = *offsite_handler_](std::int64_t position) {
+      loop.Post([&handler, position] { handler.AskStore(position); });
+    });
+    routes.push_back(
+        {.path = OffsiteHandler::kRoute, .http = offsite_handler_.get(), .always_serves = true});
+  }
+
   // A leader submits the market once in each ingress epoch, because an election may have lost the
   // commands. They are the same each time.
   void SubmitDevMarketOnce() {
@@ -171,6 +192,8 @@ class MemberRole final : public ReplicaRole {
   AeronSequencer* sequencer_ = nullptr;
   std::unique_ptr<ClusterNode> node_;
   std::unique_ptr<ClusterHandler> handler_;
+  std::unique_ptr<OffsiteKeeper> offsite_;
+  std::unique_ptr<OffsiteHandler> offsite_handler_;
   std::uint64_t market_epoch_ = Leadership::kNoIngressEpoch;
 };
 

@@ -69,7 +69,8 @@ class NodeRole {
     DevSetup& dev_setup;
     ListenKeys& listen_keys;
     HttpHandler& listen_key_sync;
-    IoThread& loop;  // serves the role's routes
+    IoThread& loop;                           // serves the role's routes
+    ClusterMembership* membership = nullptr;  // the result of MakeMembership
   };
   struct Clients {
     WebServer* web = nullptr;  // null: the port was never opened

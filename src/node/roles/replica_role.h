@@ -51,6 +51,8 @@ class ReplicaRole : public NodeRole {
     config_.fast_path = false;
   }
 
+  [[nodiscard]] FenceKeeper& fence() const { return *fence_; }
+
  private:
   // Returns the applied position.
   [[nodiscard]] virtual Result<std::int64_t> RecoverOwnLog() = 0;

@@ -52,7 +52,16 @@ class StandbyRole final : public ReplicaRole {
         "Age of the standby's last applied entry; it grows while the standby is cut off", {},
         [this] { return static_cast<double>(sequencer_->LagNs()) / kNsPerSecond; });
     routes.push_back({.path = "/cluster", .http = &status_route_});
-    return ReplicaRole::AddServices(metrics, routes);
+    LOCKSTEP_RETURN_IF_ERROR(ReplicaRole::AddServices(metrics, routes));
+    fence().SetCopy([this](std::int64_t wanted) {
+      feed_->Hurry(wanted);
+      // An entry is synced before it is applied. Only the digest shows that the log has no fork.
+      const StandbyProgress progress = sequencer_->progress();
+      return progress.verified_position == progress.position
+                 ? CopyEnd{.position = progress.position, .time_ns = progress.time_ns}
+                 : CopyEnd();
+    });
+    return Status::Ok();
   }
 
   Status OnPortsOpen() override { return feed_->Start(); }

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
@@ -89,10 +90,21 @@ std::int64_t StandbyFeed::Step() {
   if (std::exchange(next_report_ns_, 0) != 0) {
     LogInfo("standby", "following {}", follower_->source());
   }
-  const std::scoped_lock lock(mutex_);
+  std::unique_lock lock(mutex_);
   state_ = {.source = follower_->source(), .trouble = {}};
   const auto& header = chunk->header();
-  return header.from < header.to && header.to < header.committed ? 0 : kCaughtUpPauseNs;
+  if (header.from == header.to || header.to >= header.committed) {
+    hurried_.wait_for(lock, std::chrono::nanoseconds(kCaughtUpPauseNs),
+                      [&] { return wanted_ > header.to; });
+    wanted_ = 0;
+  }
+  return 0;
+}
+
+void StandbyFeed::Hurry(std::int64_t position) {
+  const std::scoped_lock lock(mutex_);
+  wanted_ = std::max(wanted_, position);
+  hurried_.notify_one();
 }
 
 void StandbyFeed::OnReadFailed(const Status& reason) {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <atomic>
+#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -43,6 +44,8 @@ class StandbyFeed {
   // Call after the sequencer's Recover. Returns the errors of MemberCredentials.
   [[nodiscard]] Status Start();
   void BeginStop() { stopping_.store(true); }
+  // Skips the next pause between reads if the log ends before `position`, for which a payment waits.
+  void Hurry(std::int64_t position);
 
   // The status of each reachable member of the followed cluster.
   [[nodiscard]] std::vector<NodeStatus> Members() const;
@@ -67,8 +70,10 @@ class StandbyFeed {
   std::int64_t next_copy_ns_ = 0;
   std::int64_t next_report_ns_ = 0;
   std::atomic<bool> stopping_{false};
-  mutable std::mutex mutex_;  // guards state_
+  mutable std::mutex mutex_;  // guards state_ and wanted_
   State state_;
+  std::int64_t wanted_ = 0;
+  std::condition_variable hurried_;
   std::thread thread_;
 };
 

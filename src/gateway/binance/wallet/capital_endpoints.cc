@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "base/continuity_guards.h"
 #include "base/time_units.h"
 #include "gateway/binance/wallet/wallet_requests.h"
 #include "gateway/ledger/payment_parameters.h"
@@ -83,11 +84,15 @@ void CapitalEndpoints::Submit(const ApiCall& call, const CommandBytes& command) 
   });
 }
 
-void CapitalEndpoints::ShowDepositAddress(const ApiCall& call, ParameterReader& reader) {
+void CapitalEndpoints::ShowDepositAddress(const ApiCall& original, ParameterReader& reader) {
   const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
   const NetworkName network = ReadNetworkOf(reader, asset);
-  if (!ValidateParameters(call, reader)) {
+  if (!ValidateParameters(original, reader)) {
     return;
+  }
+  ApiCall call = original;
+  if (HasGuard(ContinuityGuard::kHoldDepositAddress)) {
+    call.reply = offsite_.InFrontOf(original.reply);
   }
   const auto respond = [this, call, coin = asset.name, network](const QueryResponse& response) {
     for (const CustodyRows::Address& row : response.custody.addresses) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "auth/key_store.h"
+#include "gateway/api/offsite_replies.h"
 #include "gateway/binance/common/endpoint_group.h"
 #include "protocol/custody.h"
 
@@ -11,11 +12,12 @@ namespace lockstep {
 
 class CapitalEndpoints : public EndpointGroup {
  public:
-  CapitalEndpoints(const EndpointContext& context, const KeyStore& keys)
-      : EndpointGroup(context), keys_(keys) {}
+  CapitalEndpoints(const EndpointContext& context, const KeyStore& keys, ClusterMembership* cluster,
+                   IoThread& loop)
+      : EndpointGroup(context), keys_(keys), offsite_(cluster, context.state.clock, loop) {}
 
-  // The first request on a network assigns the address.
-  void ShowDepositAddress(const ApiCall& call, ParameterReader& reader);
+  // The first request on a network assigns the address. Each response waits for the second site.
+  void ShowDepositAddress(const ApiCall& original, ParameterReader& reader);
   void Withdraw(const ApiCall& call, ParameterReader& reader);
   void Cancel(const ApiCall& call, ParameterReader& reader);
   void Allowlist(const ApiCall& call, ParameterReader& reader);
@@ -33,6 +35,7 @@ class CapitalEndpoints : public EndpointGroup {
   void Submit(const ApiCall& call, const CommandBytes& command);
 
   const KeyStore& keys_;
+  OffsiteReplies offsite_;
 };
 
 }  // namespace lockstep
