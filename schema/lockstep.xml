@@ -1454,7 +1454,7 @@
     <field name="targetAccount" id="2" type="uint64" description="0: the account that the address was assigned to"/>
     <field name="amount" id="3" type="int64"/>
     <field name="asset" id="4" type="uint32"/>
-    <field name="reserved" id="5" type="uint32"/>
+    <field name="reserved" id="5" type="uint32" description="From rules 9: when the deposit arrived, in Unix seconds. 0: unknown, so its receipt never expires"/>
     <field name="network" id="6" type="Name16"/>
     <data name="address" id="7" type="varString"/>
     <data name="tag" id="8" type="varString"/>

@@ -94,6 +94,10 @@ inline constexpr std::uint32_t kRulesOfRecords = 9;         // CommitRecords
 inline constexpr std::uint32_t kRulesOfFairFutures = 9;
 // An account can have futures fee rates, and its spot rates never raise a contract's.
 inline constexpr std::uint32_t kRulesOfFuturesFees = 9;
+// The receipts of old payments expire once their table is half full.
+inline constexpr std::uint32_t kRulesOfExpiringReceipts = 9;
+// No earlier release can take over the data directory, so the audit log may have archives.
+inline constexpr std::uint32_t kRulesOfAuditArchives = 9;
 // A loss starts a timeline, and a cluster remembers the funds that have crossed to and from others.
 inline constexpr std::uint32_t kRulesOfTimelines = 9;
 
