@@ -59,6 +59,7 @@ void AddDepositCommands(const AdminBuilder& build, CLI::App& custody) {
   build.Option(recipient, "--account", "accountId", "Account id");
   recipient.require_option(1);
   build.Option(deposit, "--tag", "addressTag", kTagHelp);
+  build.Option(deposit, "--arrival", "arrivalSeconds", "When the funds arrived, in Unix seconds");
   build.SendsToVenue(deposit, RestMethod::kPost, "/admin/v1/custody/deposit");
 }
 

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "base/limits.h"
+#include "base/time_units.h"
 #include "engine/checks/share_checks.h"
 #include "engine/commands/second_operator.h"
 #include "lockstep_sbe/AddDepositAddress.h"
@@ -178,13 +179,16 @@ RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> c
 
 // The funds have arrived, so a disabled account is credited too.
 RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) {
+  ExpireReceipts();
   auto codec = Decode<sbe::CreditDeposit>(command);
+  const std::uint32_t arrived_s = state_.rules() >= kRulesOfExpiringReceipts ? codec.reserved() : 0;
   const auto address = ReadAddress(codec);
   const std::string_view external_id = codec.getExternalIdAsStringView();
   if (!address) {
     return RejectReason::INVALID_ADDRESS;
   }
-  if (external_id.empty() || !IsPaymentText(external_id, kMaxExternalIdBytes)) {
+  if (external_id.empty() || !IsPaymentText(external_id, kMaxExternalIdBytes) ||
+      arrived_s * kNsPerSecond - kNsPerDay > state_.clock.now_ns) {
     return RejectReason::INVALID_DEFINITION;
   }
   if (FindTerms(codec.asset(), address->network) == nullptr) {
@@ -212,6 +216,9 @@ RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) 
                                                              .state = deposit.state},
                                                             true);
   }
+  if (custody.MayHaveExpired(arrived_s)) {
+    return RejectReason::NUMBER_FORGOTTEN;
+  }
   if (account == 0) {
     return RejectReason::UNKNOWN_ADDRESS;
   }
@@ -234,6 +241,9 @@ RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) 
 
   custody.last_payment_id = deposit.id;
   custody.receipts.Put(key, {deposit.id, ContentOf(deposit)});
+  if (arrived_s != 0) {
+    custody.LetExpire({.id_key = key, .arrived_s = arrived_s}, state_.clock.now_ns);
+  }
   state_.ledger.AddDeposit(asset, deposit.amount);
   reporter_.ChangeBalance({.reason = sbe::LedgerReason::DEPOSIT,
                            .account = EnsureRow(account),

@@ -2,7 +2,7 @@
 // steps that they share.
 //
 // Each handler takes a command of valid shape. A handler that returns a reason other than NONE has
-// changed nothing; the caller writes the Reject.
+// changed nothing, except that old receipts may have expired; the caller writes the Reject.
 #pragma once
 
 #include <cstdint>
@@ -79,6 +79,12 @@ class PaymentHandler {
                                      : state_.custody->terms.Find(NetworkKey(asset_id, network));
   }
 
+  // Call before looking up a receipt.
+  void ExpireReceipts() {
+    if (state_.custody != nullptr) {
+      state_.custody->ExpireReceipts(state_.Capacity(Pool::kAccounts), state_.clock.now_ns);
+    }
+  }
   // Requires that CheckSender or CheckTarget has passed.
   AccountSlot EnsureRow(std::uint64_t id) {
     AccountSlot account = state_.accounts.Find(id);

@@ -67,6 +67,7 @@ RejectReason WithdrawalCommands::CheckTerms(const Payment& withdrawal, const Net
 }
 
 RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
+  ExpireReceipts();
   auto codec = Decode<sbe::RequestWithdrawal>(command);
   const auto address = ReadAddress(codec);
   const std::string_view client_id = codec.getClientIdAsStringView();
@@ -236,6 +237,13 @@ RejectReason WithdrawalCommands::Finish(const Payment& withdrawal, std::uint64_t
   --state_.customers.Payments(state_.accounts.Find(withdrawal.account)).withdrawals;
   state_.custody->withdrawals.Erase({withdrawal.id});
   state_.custody->receipts.Put(OutcomeKey(withdrawal.id), {withdrawal.state, content});
+  if (state_.rules() >= kRulesOfExpiringReceipts) {
+    // Only its client id keeps a paid withdrawal from being requested again.
+    const TableKey id_key = withdrawal.state == PaymentState::CONFIRMED
+                                ? TableKey()
+                                : PaymentIdKey(withdrawal.account, withdrawal.client_id.view());
+    state_.custody->LetExpire({.id_key = id_key, .withdrawal = withdrawal.id}, state_.clock.now_ns);
+  }
   const std::uint32_t asset = state_.assets.Find(withdrawal.asset);
   if (withdrawal.state != PaymentState::CONFIRMED) {
     reporter_.ChangeBalance({.reason = sbe::LedgerReason::WITHDRAWAL_REFUND,
@@ -268,11 +276,13 @@ RejectReason WithdrawalCommands::RespondToRepeat(std::uint64_t id) {
   if (const Payment* const open = state_.custody->withdrawals.Find({id})) {
     return Respond(*open, true);
   }
-  const Receipt& outcome = *state_.custody->receipts.Find(OutcomeKey(id));
+  // Only a paid withdrawal's client id outlives its outcome.
+  const Receipt* const outcome = state_.custody->receipts.Find(OutcomeKey(id));
+  const auto ended = outcome == nullptr ? std::uint64_t{PaymentState::CONFIRMED} : outcome->result;
   return Respond({.id = id,
                   .account = current_.context.account,
                   .kind = sbe::PaymentKind::WITHDRAWAL,
-                  .state = static_cast<std::uint8_t>(outcome.result)},
+                  .state = static_cast<std::uint8_t>(ended)},
                  true);
 }
 

@@ -7,10 +7,14 @@
 #include <span>
 #include <string_view>
 
+#include "base/time_units.h"
 #include "engine/memory/hash.h"
 
 namespace lockstep {
 namespace {
+
+// Set in the last payment id of a snapshot that has the queue of expiring payments.
+constexpr std::uint64_t kHasExpiryQueue = std::uint64_t{1} << 63U;
 
 // Visits the tables in the order of a snapshot.
 void ForEachTable(auto& tables, const auto& visit) {
@@ -58,7 +62,8 @@ std::uint64_t ContentOf(const Payment& payment) {
 CustodyTables::CustodyTables(const EngineLimits& engine_limits)
     : arena_(BytesOfTables<decltype(terms), decltype(pools), decltype(deposit_addresses),
                            decltype(address_numbers), decltype(allowlists), decltype(usage),
-                           decltype(withdrawals), decltype(receipts)>(engine_limits.max_accounts),
+                           decltype(withdrawals), decltype(receipts), decltype(expiring_)>(
+                 engine_limits.max_accounts),
              false),
       terms(arena_, engine_limits.max_accounts, engine_limits.hash_seed),
       pools(arena_, engine_limits.max_accounts, engine_limits.hash_seed),
@@ -67,7 +72,8 @@ CustodyTables::CustodyTables(const EngineLimits& engine_limits)
       allowlists(arena_, engine_limits.max_accounts, engine_limits.hash_seed),
       usage(arena_, engine_limits.max_accounts, engine_limits.hash_seed),
       withdrawals(arena_, engine_limits.max_accounts, engine_limits.hash_seed),
-      receipts(arena_, engine_limits.max_accounts, engine_limits.hash_seed) {}
+      receipts(arena_, engine_limits.max_accounts, engine_limits.hash_seed),
+      expiring_(arena_, engine_limits.max_accounts, engine_limits.hash_seed) {}
 
 std::uint32_t CustodyTables::PlaceOf(std::uint64_t account, const PaymentAddress& address) const {
   for (std::uint32_t place = 0; place < kMaxListedAddresses; ++place) {
@@ -87,6 +93,31 @@ std::int64_t CustodyTables::HeldIn(std::uint32_t asset_id) const {
   return held;
 }
 
+void CustodyTables::LetExpire(ExpiringPayment payment, std::int64_t now_ns) {
+  payment.finished_s = static_cast<std::uint32_t>(now_ns / kNsPerSecond);
+  expiring_.Put({expiry_.queued++}, payment);
+}
+
+void CustodyTables::ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns) {
+  constexpr std::int64_t kMinAgeNs = 30 * kNsPerDay;
+  constexpr int kMaxPayments = 4;  // frees more receipts than a command adds
+  for (int i = 0; i < kMaxPayments; ++i) {
+    const TableKey place{expiry_.queued - expiring_.rows().size()};
+    const ExpiringPayment* const oldest = expiring_.Find(place);
+    if (oldest == nullptr || now_ns - oldest->finished_s * kNsPerSecond < kMinAgeNs ||
+        2 * receipts.rows().size() <= decltype(receipts)::CapacityFor(accounts)) {
+      return;
+    }
+    for (const TableKey& key : {oldest->id_key, OutcomeKey(oldest->withdrawal)}) {
+      if (receipts.Find(key) != nullptr) {
+        receipts.Erase(key);
+      }
+    }
+    expiry_.horizon_s = std::max<std::uint64_t>(expiry_.horizon_s, oldest->arrived_s);
+    expiring_.Erase(place);
+  }
+}
+
 std::uint32_t CustodyTables::NeededAccounts() const {
   std::uint32_t needed = 0;
   ForEachTable(*this,
@@ -97,13 +128,18 @@ std::uint32_t CustodyTables::NeededAccounts() const {
 std::uint64_t CustodyTables::Digest() const {
   std::uint64_t digest = last_payment_id;
   ForEachTable(*this, [&](const auto& table) { digest = Mix(digest, table.digest()); });
-  return digest;
+  return expiry_.queued == 0
+             ? digest
+             : Mix(Mix(digest, expiring_.digest()), expiry_.queued, expiry_.horizon_s);
 }
 
 bool CustodyTables::Write(SnapshotWriter& writer) const {
-  bool is_written = writer.Write(std::as_bytes(std::span(&last_payment_id, 1)));
+  const std::uint64_t first_word = last_payment_id | (expiry_.queued == 0 ? 0 : kHasExpiryQueue);
+  bool is_written = writer.Write(std::as_bytes(std::span(&first_word, 1)));
   ForEachTable(*this, [&](const auto& table) { is_written = is_written && table.Write(writer); });
-  return is_written;
+  return is_written &&
+         (expiry_.queued == 0 ||
+          (writer.Write(std::as_bytes(std::span(&expiry_, 1))) && expiring_.Write(writer)));
 }
 
 Status CustodyTables::Read(SnapshotReader& reader, std::uint32_t max_accounts) {
@@ -113,7 +149,12 @@ Status CustodyTables::Read(SnapshotReader& reader, std::uint32_t max_accounts) {
       status = table.Read(reader, max_accounts);
     }
   });
-  return status;
+  if (!status.ok() || (last_payment_id & kHasExpiryQueue) == 0) {
+    return status;
+  }
+  last_payment_id &= ~kHasExpiryQueue;
+  LOCKSTEP_RETURN_IF_ERROR(reader.Read(std::as_writable_bytes(std::span(&expiry_, 1))));
+  return expiring_.Read(reader, max_accounts);
 }
 
 }  // namespace lockstep

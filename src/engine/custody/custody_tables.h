@@ -1,8 +1,8 @@
 // The replicated state of deposits and withdrawals: "Custody" in docs/matching.md.
 //
 // Only open withdrawals are stored whole. Every other payment leaves a receipt, which recognises a
-// repeat however late it comes. The tables have their own memory, which an engine reserves when it
-// gets its first custody command.
+// repeat. A receipt expires only if a repeat could then move no funds a second time. The tables have
+// their own memory, which an engine reserves when it gets its first custody command.
 #pragma once
 
 #include <cstdint>
@@ -44,6 +44,14 @@ struct Receipt {
   std::uint64_t content;  // a hash of the fields that a repeat must share
 };
 
+// The receipts of a finished payment that may expire.
+struct ExpiringPayment {
+  TableKey id_key{};             // its PaymentIdKey; zeros: that receipt stays, or there is none
+  std::uint64_t withdrawal = 0;  // 0: a deposit
+  std::uint32_t finished_s = 0;  // Unix time
+  std::uint32_t arrived_s = 0;   // of a deposit, as the connector has stated it
+};
+
 // A key that holds `scope` and the network's name.
 [[nodiscard]] TableKey NetworkKey(std::uint64_t scope, const NetworkName& network);
 // Keys that hold a 128-bit hash of the text. The scope of a client's id is its account, so no
@@ -76,6 +84,15 @@ class CustodyTables {
   // The amounts and fees of the open withdrawals. Cost: linear in their number.
   [[nodiscard]] std::int64_t HeldIn(std::uint32_t asset_id) const;
 
+  // Requires that the payment has a receipt, so the queue always has room.
+  void LetExpire(ExpiringPayment payment, std::int64_t now_ns);
+  // Erases the receipts of a few old payments, if the table is over half full with this pool.
+  void ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns);
+  // Whether a deposit without a receipt may have been credited. 0 stands for any time.
+  [[nodiscard]] bool MayHaveExpired(std::uint32_t arrived_s) const {
+    return expiry_.horizon_s != 0 && arrived_s <= expiry_.horizon_s;
+  }
+
   [[nodiscard]] std::uint32_t NeededAccounts() const;
   [[nodiscard]] std::uint64_t Digest() const;
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;
@@ -90,6 +107,15 @@ class CustodyTables {
   KeyedTable<DailyUsage, 8> usage;                  // account, asset; and OperatorUsageKey
   KeyedTable<Payment, 1> withdrawals;               // id
   KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey, OutcomeKey, ProposalKey
+
+ private:
+  struct Expiry {
+    std::uint64_t queued = 0;     // payments so far; 0: snapshots and digests omit the queue
+    std::uint64_t horizon_s = 0;  // the latest arrival of a deposit whose receipt has expired
+  };
+
+  Expiry expiry_;
+  KeyedTable<ExpiringPayment, 64> expiring_;  // numbered from 0, without gaps
 };
 
 }  // namespace lockstep

@@ -128,6 +128,8 @@ AdminAction MakeDeposit(const ActionRequest& request, ParameterReader& reader,
   const std::string external_id(MandatoryPaymentText(reader, "externalId", kMaxExternalIdBytes));
   const AssetAmount funds = ReadAssetAmount(reader, reference);
   PaymentAddress address{.network = ReadNetwork(reader)};
+  std::uint32_t arrived_s = 0;
+  SetCount(reader, "arrivalSeconds", UINT32_MAX, arrived_s);
   AccountId account;
   if (reader.Has("accountId")) {
     account = ReadAccountId(reader);
@@ -140,6 +142,7 @@ AdminAction MakeDeposit(const ActionRequest& request, ParameterReader& reader,
   }
   AdminAction action = CustodyStep<sbe::CreditDeposit>(request, "deposit", [&](auto& codec) {
     codec.targetAccount(account.value()).amount(funds.amount).asset(funds.asset->id.value());
+    codec.reserved(arrived_s);
     PutPaymentAddress(codec, address);
     codec.putExternalId(external_id);
   });
