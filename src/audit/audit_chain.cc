@@ -17,6 +17,7 @@ namespace {
 constexpr std::string_view kNumber = "{\"number\":";
 constexpr std::string_view kHash = ",\"hash\":\"";
 constexpr std::string_view kEnd = "\"}";
+constexpr std::string_view kContinuation = R"("kind":"CONTINUED","previous":")";
 constexpr std::size_t kHashDigits = 64;
 constexpr std::size_t kHashBytes = 32;
 
@@ -56,6 +57,23 @@ AuditLink AppendAuditLine(std::string& out, const AuditLink& previous, std::int6
   link.hash = ChainHash(previous.hash, std::string_view(out).substr(begin));
   out.append(kHash).append(link.hash).append(kEnd).push_back('\n');
   return link;
+}
+
+std::string ContinuationMembers(const AuditLink& previous) {
+  return std::string(kContinuation) + previous.hash + '"';
+}
+
+AuditLink LinkBefore(std::string_view first_line) {
+  // Only the first "kind" is the line's own: a later one is a request's parameter.
+  const std::size_t kind = first_line.find(R"("kind":)");
+  if (!first_line.starts_with(kNumber) || kind == std::string_view::npos ||
+      !first_line.substr(kind).starts_with(kContinuation)) {
+    return {};
+  }
+  std::uint64_t number = 1;
+  std::from_chars(first_line.data() + kNumber.size(), first_line.data() + kind, number);
+  return {.number = number - 1,
+          .hash = std::string(first_line.substr(kind + kContinuation.size(), kHashDigits))};
 }
 
 Result<AuditLink> CheckAuditLine(std::string_view line, const AuditLink& previous) {

@@ -36,6 +36,11 @@ inline constexpr std::size_t kMaxAuditLineBytes = std::size_t{64} << 10U;
 AuditLink AppendAuditLine(std::string& out, const AuditLink& previous, std::int64_t wall_ns,
                           std::string_view members);
 
+// The members of a file's first line, if an archive has the lines up to `previous`.
+[[nodiscard]] std::string ContinuationMembers(const AuditLink& previous);
+// The link that a file's first line follows: the start of the chain, unless it is a continuation.
+[[nodiscard]] AuditLink LinkBefore(std::string_view first_line);
+
 // Verifies that `line` (without its newline) follows `previous`, and returns the new link.
 // kCorruption describes the mismatch.
 Result<AuditLink> CheckAuditLine(std::string_view line, const AuditLink& previous);

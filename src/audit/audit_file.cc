@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <filesystem>
 #include <span>
+#include <system_error>
 #include <utility>
 
 #include "base/strings.h"
@@ -62,6 +63,9 @@ Result<AuditScan> Scan(int fd, const std::string& path,
   AuditScan scan;
   Status problem;
   const auto rest = ReadLines(fd, path, 0, [&](std::string_view line, std::int64_t offset) {
+    if (offset == 0) {
+      scan.before = scan.last = LinkBefore(line);
+    }
     auto link = CheckAuditLine(line, scan.last);
     if (!link) {
       problem = link.error();
@@ -95,6 +99,47 @@ Result<AuditScan> Scan(int fd, const std::string& path,
   return scan;
 }
 
+constexpr std::size_t kArchiveDigits = 12;
+
+std::string AuditDirectoryOf(const std::string& path) {
+  const std::string directory = std::filesystem::path(path).parent_path().string();
+  return directory.empty() ? "." : directory;
+}
+
+std::string AuditArchivePath(const std::string& path, std::uint64_t first_line) {
+  const std::string number = std::to_string(first_line);
+  return path + "." + std::string(kArchiveDigits - std::min(kArchiveDigits, number.size()), '0') +
+         number;
+}
+
+std::uint64_t FirstLineOfArchive(std::string_view name) {
+  return LeadingNumber(name.substr(name.rfind('.') + 1), std::uint64_t{0});
+}
+
+// Adds the archived lines in [from, last] to `lines`, up to `limit`.
+Status ReadArchivedLines(const std::string& path, std::uint64_t from, std::uint64_t last,
+                         std::size_t limit, std::vector<std::string>& lines) {
+  std::vector<std::string> archives = AuditFilesOf(path);
+  archives.pop_back();
+  for (std::size_t i = 0; i < archives.size() && lines.size() < limit; ++i) {
+    if (i + 1 < archives.size() && FirstLineOfArchive(archives[i + 1]) <= from) {
+      continue;
+    }
+    std::uint64_t number = FirstLineOfArchive(archives[i]);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto fd, OpenFile(archives[i], O_RDONLY));
+    const auto rest = ReadLines(fd.get(), archives[i], 0, [&](std::string_view line, std::int64_t) {
+      if (number >= from && number <= last) {
+        lines.emplace_back(line);
+      }
+      return ++number <= last && lines.size() < limit;
+    });
+    if (!rest) {
+      return rest.error();
+    }
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 Result<AuditScan> ScanAuditFile(
@@ -103,10 +148,21 @@ Result<AuditScan> ScanAuditFile(
   return Scan(fd.get(), path, on_line);
 }
 
+std::vector<std::string> AuditFilesOf(const std::string& path) {
+  std::vector<std::string> files;
+  for (const auto& name : ListFiles(AuditDirectoryOf(path)).value_or(std::vector<std::string>())) {
+    std::string archive = AuditArchivePath(path, FirstLineOfArchive(name));
+    if (std::filesystem::path(archive).filename() == name) {
+      files.push_back(std::move(archive));
+    }
+  }
+  files.push_back(path);
+  return files;
+}
+
 Result<AuditFile> AuditFile::Open(const std::string& path) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto fd, OpenFile(path, O_RDWR | O_CREAT));
-  const std::string directory = std::filesystem::path(path).parent_path().string();
-  LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory.empty() ? "." : directory));
+  LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(AuditDirectoryOf(path)));
   AuditFile file(path, std::move(fd));
   std::uint64_t number = 0;
   const auto scan = Scan(file.fd_.get(), path, [&](std::string_view, std::int64_t offset) {
@@ -116,6 +172,7 @@ Result<AuditFile> AuditFile::Open(const std::string& path) {
     return std::unexpected(scan.error());
   }
   file.last_ = scan->last;
+  file.archived_ = scan->before.number;
   file.bytes_ = scan->good_bytes;
   file.reserved_bytes_ = scan->good_bytes;
   if (scan->torn_bytes != 0) {
@@ -184,6 +241,9 @@ Status AuditFile::Repair() {
   }
   reserved_bytes_ = bytes_;
   Status synced = SyncData(fd_.get(), path_);
+  if (synced.ok()) {
+    synced = SyncDirectory(AuditDirectoryOf(path_));  // Archive may have renamed the file
+  }
   is_clean_ = synced.ok();
   return synced;
 }
@@ -202,7 +262,7 @@ Status AuditFile::Append(std::string_view lines, const AuditLink& last,
     is_clean_ = false;
     return status;
   }
-  std::uint64_t number = last_.number;
+  std::uint64_t number = last_.number - archived_;
   for (std::size_t begin = 0; begin < lines.size(); begin = lines.find('\n', begin) + 1) {
     Index(++number, bytes_ + static_cast<std::int64_t>(begin));
   }
@@ -211,14 +271,43 @@ Status AuditFile::Append(std::string_view lines, const AuditLink& last,
   return Status::Ok();
 }
 
+Status AuditFile::Archive(std::int64_t wall_ns, std::int64_t reserve_bytes) {
+  LOCKSTEP_RETURN_IF_ERROR(Repair());
+  // A link, so that `path_` always exists. An interrupted attempt may have made it already.
+  const std::string archive = AuditArchivePath(path_, archived_ + 1);
+  if (std::error_code absent; !std::filesystem::equivalent(path_, archive, absent) &&
+                              link(path_.c_str(), archive.c_str()) != 0) {
+    return IoError(archive, "link", errno);
+  }
+  LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(AuditDirectoryOf(path_)));
+
+  const std::string new_path = path_ + ".new";
+  LOCKSTEP_ASSIGN_OR_RETURN(auto fd, OpenFile(new_path, O_RDWR | O_CREAT | O_TRUNC));
+  AuditFile next(path_, std::move(fd));
+  next.last_ = last_;
+  next.archived_ = last_.number;
+  std::string line;
+  const AuditLink first = AppendAuditLine(line, last_, wall_ns, ContinuationMembers(last_));
+  LOCKSTEP_RETURN_IF_ERROR(next.Append(line, first, reserve_bytes));
+  LOCKSTEP_RETURN_IF_ERROR(RenameFile(new_path, path_));
+  *this = std::move(next);
+  Status synced = SyncDirectory(AuditDirectoryOf(path_));
+  is_clean_ = synced.ok();
+  return synced;
+}
+
 Result<std::vector<std::string>> AuditFile::Read(std::uint64_t from, std::size_t limit) const {
   std::vector<std::string> lines;
   from = std::max<std::uint64_t>(from, 1);
-  if (from > last_.number || limit == 0) {
+  if (from <= archived_) {
+    LOCKSTEP_RETURN_IF_ERROR(ReadArchivedLines(path_, from, archived_, limit, lines));
+    from = archived_ + 1;
+  }
+  if (from > last_.number || lines.size() >= limit) {
     return lines;
   }
-  const std::uint64_t slot = (from - 1) / kIndexEvery;
-  std::uint64_t number = slot * kIndexEvery;
+  const std::uint64_t slot = (from - archived_ - 1) / kIndexEvery;
+  std::uint64_t number = archived_ + slot * kIndexEvery;
   const auto rest =
       ReadLines(fd_.get(), path_, index_[slot], [&](std::string_view line, std::int64_t offset) {
         if (++number >= from && offset < bytes_) {

@@ -26,6 +26,7 @@
 namespace lockstep {
 
 struct AuditScan {
+  AuditLink before;             // link of the last archived line
   AuditLink last;               // link of the last good line
   std::int64_t good_bytes = 0;  // offset just past that line's newline
   std::int64_t torn_bytes = 0;  // length of the torn tail
@@ -35,6 +36,9 @@ struct AuditScan {
 // one. kNotFound, kIoError; kCorruption names the line.
 Result<AuditScan> ScanAuditFile(const std::string& path,
                                 const std::function<void(std::string_view, std::int64_t)>& on_line);
+
+// The paths of the log's archives, oldest first, and then `path` itself.
+[[nodiscard]] std::vector<std::string> AuditFilesOf(const std::string& path);
 
 class AuditFile {
  public:
@@ -47,10 +51,16 @@ class AuditFile {
   [[nodiscard]] Status Append(std::string_view lines, const AuditLink& last,
                               std::int64_t reserve_bytes);
 
-  // Returns up to `limit` lines, starting at line number `from`.
+  // Moves all lines to `<path>.<first line's number>`, and continues the chain in a new file with
+  // `reserve_bytes` of room. A crash or an error leaves either the old file or the new one in place.
+  [[nodiscard]] Status Archive(std::int64_t wall_ns, std::int64_t reserve_bytes);
+
+  // Returns up to `limit` lines, starting at line number `from`. Skips the lines of archives that
+  // have been removed. Cost: an archive has no index, and is read from its start.
   [[nodiscard]] Result<std::vector<std::string>> Read(std::uint64_t from, std::size_t limit) const;
 
   [[nodiscard]] const AuditLink& last() const { return last_; }
+  [[nodiscard]] std::int64_t bytes() const { return bytes_; }
   [[nodiscard]] const std::string& path() const { return path_; }
   // Describes the torn tail that Open moved aside; empty if there was none.
   [[nodiscard]] const std::string& torn_tail() const { return torn_tail_; }
@@ -69,9 +79,10 @@ class AuditFile {
   std::string path_;
   FileDescriptor fd_;
   AuditLink last_;
+  std::uint64_t archived_ = 0;  // lines before this file
   std::int64_t bytes_ = 0;
   std::int64_t reserved_bytes_ = 0;
-  std::vector<std::int64_t> index_;  // [i]: offset of line i * kIndexEvery + 1
+  std::vector<std::int64_t> index_;  // [i]: offset of the file's line i * kIndexEvery + 1
   std::string torn_tail_;
   bool is_clean_ = true;  // false: there may be bytes after bytes_
 };

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/logging.h"
 #include "base/threads/stop_thread.h"
 
 namespace lockstep {
@@ -136,6 +137,13 @@ void AuditLog::WriteLines(std::vector<QueueItem>& lines) {
   lines.clear();
   if (batch.empty()) {
     return;
+  }
+  if (file_.bytes() >= archive_bytes_) {
+    const std::int64_t reserve =
+        std::max<std::int64_t>(intents_without_outcome_, 0) * kOutcomeBytes;
+    if (const Status archived = file_.Archive(clock_.WallNs(), reserve); !archived.ok()) {
+      LogWarning("audit", "the log is not archived: {}", archived.message());
+    }
   }
   std::uint64_t first = 0;
   Status status = TryAppend(batch, first);

@@ -39,6 +39,8 @@ class AuditLog {
   using DoneReading = std::function<void(const Result<std::vector<std::string>>&)>;
 
   static constexpr std::size_t kMaxQueuedBytes = std::size_t{8} << 20U;
+  // A start verifies the whole current file.
+  static constexpr std::int64_t kArchiveBytes = std::int64_t{64} << 20U;
 
   // Opens or creates the file and starts the thread. Errors: see AuditFile::Open.
   static Result<std::unique_ptr<AuditLog>> Open(const std::string& path, const Clock& clock);
@@ -57,6 +59,9 @@ class AuditLog {
   // Reads up to `limit` lines, starting at line number `from`, or the newest lines if `from` is 0.
   // Sees all lines appended before the call.
   void Read(std::uint64_t from, std::size_t limit, DoneReading done);
+
+  // From now on, a file of this size becomes an archive. Earlier releases cannot open its successor.
+  void ArchiveAt(std::int64_t bytes) { archive_bytes_ = bytes; }
 
   struct Summary {
     std::uint64_t lines = 0;   // number of the last durable line
@@ -94,6 +99,7 @@ class AuditLog {
   std::atomic<std::uint64_t> lines_;
   std::atomic<std::uint64_t> failed_{0};
   std::atomic<std::uint64_t> owed_count_{0};
+  std::atomic<std::int64_t> archive_bytes_{INT64_MAX};
 
   mutable std::mutex mutex_;  // guards the members below
   std::condition_variable wake_;

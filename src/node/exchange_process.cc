@@ -15,6 +15,7 @@
 #include "base/threads/thread_kind.h"
 #include "node/config/host_port.h"
 #include "node/dev/exchange_dev.h"
+#include "protocol/rules.h"
 #include "sequencer/skip/fatal_entry.h"
 
 namespace lockstep {
@@ -223,6 +224,9 @@ void ExchangeProcess::Watch() {
   PrefaultMemory();
   log_time_watch_.Watch();
   shares_.disk().Measure(config_.data_directory);
+  if (driver_.rules() >= kRulesOfAuditArchives) {
+    audit_->ArchiveAt(AuditLog::kArchiveBytes);
+  }
   role_->Watch();
   OpenAccounts();
   WatchStorage();

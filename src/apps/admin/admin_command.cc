@@ -27,7 +27,12 @@ int VerifyAuditFile(const std::string& path) {
     return scan.error().code() == StatusCode::kNotFound ? kExitBadInput : kExitFailed;
   }
   std::printf("%llu lines, each follows from the one before; last hash %s\n",
-              static_cast<unsigned long long>(scan->last.number), scan->last.hash.c_str());
+              static_cast<unsigned long long>(scan->last.number - scan->before.number),
+              scan->last.hash.c_str());
+  if (scan->before.number != 0) {
+    std::printf("the file continues an archive that ends with line %llu and hash %s\n",
+                static_cast<unsigned long long>(scan->before.number), scan->before.hash.c_str());
+  }
   if (scan->torn_bytes != 0) {
     std::printf("%lld trailing bytes are not a complete line\n",
                 static_cast<long long>(scan->torn_bytes));

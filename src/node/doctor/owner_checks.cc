@@ -88,7 +88,9 @@ Result<FirstUses> ReadFirstUses(const std::string& data) {
                   ? ReadFirstLedgerTimes(data_part::kHistory.In(data))
                   : FirstUses();
   if (uses) {
-    LOCKSTEP_RETURN_IF_ERROR(AddCreatedAccounts(data_part::kAuditLog.In(data), *uses));
+    for (const std::string& path : AuditFilesOf(data_part::kAuditLog.In(data))) {
+      LOCKSTEP_RETURN_IF_ERROR(AddCreatedAccounts(path, *uses));
+    }
     std::erase_if(*uses, [](const auto& use) { return use.first < kFirstRegisteredAccount; });
   }
   return uses;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "audit/audit_file.h"
 #include "base/os/data_directory.h"
 #include "sequencer/skip/skipped_entries.h"
 #include "sequencer/snapshot_store.h"
@@ -17,7 +18,7 @@ namespace {
 // Earlier releases obeyed the setting unchecked, and recorded that only in the audit log.
 bool WasSkippedUnchecked(const std::string& directory, std::int64_t position) {
   const std::string note = fmt::format(R"("act":"SKIP_ENTRY","position":{},)", position);
-  std::ifstream lines(data_part::kAuditLog.In(directory));
+  std::ifstream lines(AuditFilesOf(data_part::kAuditLog.In(directory)).front());
   for (std::string line; std::getline(lines, line);) {
     if (line.contains(note)) {
       return true;
