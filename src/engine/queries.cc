@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "engine/account_queries.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
@@ -80,6 +81,9 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
   }
   if (context.account == 0 && IsCustodyQuery(kind)) {
     return QueryCustody(parts_, kind, codec.orderId(), after, rows);
+  }
+  if (context.account == 0 && kind == kAccountList) {
+    return QueryAccountList(parts_, after, codec.orderId() != 0);
   }
   if (context.account == 0 && kind == kRisk) {
     return QueryRisk(parts_, after, codec.orderId());

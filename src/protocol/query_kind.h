@@ -21,9 +21,10 @@ enum class QueryKind : std::uint8_t {
   kAddresses = 12,    // of the account in orderId
   kWithdrawals = 13,  // open ones; afterOrderId counts the rows to skip
   kHouseFunds = 14,
-  kRisk = 15,      // afterOrderId is the page, and orderId the min margin ratio in ppm
-  kTimeline = 16,  // afterOrderId is the place of the last row
-  kReceipt = 17,   // of the withdrawal in orderId, or of the deposit in origClientOrderId
+  kRisk = 15,         // afterOrderId is the page, and orderId the min margin ratio in ppm
+  kTimeline = 16,     // afterOrderId is the place of the last row
+  kReceipt = 17,      // of the withdrawal in orderId, or of the deposit in origClientOrderId
+  kAccountList = 18,  // afterOrderId counts the accounts to skip; orderId 1: only disabled ones
 };
 
 }  // namespace lockstep

@@ -64,6 +64,36 @@ void WriteWithdrawalMembers(JsonWriter& json, const ReferenceData& reference,
   json.TimeField("time", withdrawal.created_ns);
 }
 
+void WriteAccountRow(JsonWriter& json, const ReferenceData& reference, const AccountRow& row) {
+  json.Field("accountId", row.account.value());
+  json.Field("status", sbe::AccountStatus::c_str(row.status));
+  json.ObjectsField("balances", row.balances, [&](const AssetBalance& balance) {
+    const AssetInfo& asset = reference.assets().at(balance.asset);
+    json.Field("asset", asset.name);
+    json.DecimalField("free", balance.free, asset.scale);
+    json.DecimalField("locked", balance.locked, asset.scale);
+  });
+}
+
+void ListAccounts(const ApiCall& call, ParameterReader& reader, const ReferenceData& reference,
+                  EngineQueries& queries) {
+  const auto from = static_cast<std::uint64_t>(reader.Integer("from").value_or(0));
+  const bool only_disabled = reader.Boolean("disabled").value_or(false);
+  const auto respond = [call, from, &reference](const QueryResponse& response) {
+    call.SendObject([&](JsonWriter& json) {
+      json.ObjectsField("accounts", response.accounts,
+                        [&](const AccountRow& row) { WriteAccountRow(json, reference, row); });
+      if (response.more) {
+        json.Field("next", from + response.rows);
+      }
+    });
+  };
+  if (ValidateParameters(call, reader) &&
+      !queries.QueryAccountList(from, only_disabled, call.received_ns, respond)) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
 void ShowOperator(const ApiCall& call, ParameterReader& reader, std::string_view cluster) {
   if (ValidateParameters(call, reader)) {
     call.SendObject([&](JsonWriter& json) {
@@ -84,6 +114,9 @@ bool MoneyReads::TryHandle(AdminEndpointId endpoint, const ApiCall& call, Parame
       return true;
     case AdminEndpointId::kHouseFunds:
       AskEngine(call, reader, QueryKind::kHouseFunds, 0, WriteHouseFunds);
+      return true;
+    case AdminEndpointId::kAccountList:
+      ListAccounts(call, reader, deps_.shared.reference, queries_);
       return true;
     case AdminEndpointId::kRiskReport:
       ShowRisk(call, reader, deps_.shared.reference, queries_);

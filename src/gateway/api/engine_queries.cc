@@ -154,6 +154,15 @@ bool EngineQueries::QueryAccount(AccountId account, std::int64_t received_ns, Do
   return Submit(account, {.kind = QueryKind::kAccount}, received_ns, std::move(done));
 }
 
+bool EngineQueries::QueryAccountList(std::uint64_t skip, bool only_disabled,
+                                     std::int64_t received_ns, Done done) {
+  return Submit(AccountId(),
+                {.kind = QueryKind::kAccountList,
+                 .order_id = only_disabled ? 1U : 0U,
+                 .after_order_id = skip},
+                received_ns, std::move(done));
+}
+
 bool EngineQueries::QueryOpenOrders(AccountId account, std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kOpenOrders}, received_ns, std::move(done));
 }
@@ -214,7 +223,9 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
   switch (event.template_id) {
     case sbe::BalanceRow::sbeTemplateId(): {
       auto row = Decode<sbe::BalanceRow>(event.message());
-      response.balances.push_back(
+      auto& balances =
+          response.accounts.empty() ? response.balances : response.accounts.back().balances;
+      balances.push_back(
           {.asset = AssetId(row.asset()), .free = row.free(), .locked = row.locked()});
       break;
     }
@@ -238,9 +249,12 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.open_orders.push_back(*response.order);
       break;
     }
-    case sbe::AccountDefinition::sbeTemplateId():
-      response.account_status = Decode<sbe::AccountDefinition>(event.message()).status();
+    case sbe::AccountDefinition::sbeTemplateId(): {
+      const auto row = Decode<sbe::AccountDefinition>(event.message());
+      response.account_status = row.status();
+      response.accounts.push_back({AccountId(row.targetAccount()), row.status(), {}});
       break;
+    }
     case sbe::FuturesWalletRow::sbeTemplateId(): {
       const auto row = Decode<sbe::FuturesWalletRow>(event.message());
       response.futures.asset = AssetId(row.asset());

@@ -150,7 +150,14 @@ struct RiskRows {
   std::vector<Contract> contracts;
 };
 
+struct AccountRow {
+  AccountId account;
+  sbe::AccountStatus::Value status;
+  std::vector<AssetBalance> balances;
+};
+
 struct QueryResponse {
+  std::vector<AccountRow> accounts;
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
   AccountProfileInfo profile;          // returned with the balances
   std::optional<StoredOrder> order;
@@ -189,6 +196,9 @@ class EngineQueries final : public EgressSession {
                                 std::int64_t received_ns, Done done);
   // Sets `account_status`.
   [[nodiscard]] bool QueryAccount(AccountId account, std::int64_t received_ns, Done done);
+  // Sets `accounts`, `rows` and `more`: see engine/account_queries.h.
+  [[nodiscard]] bool QueryAccountList(std::uint64_t skip, bool only_disabled,
+                                      std::int64_t received_ns, Done done);
   // Sets `open_orders`, `rows` and `more`, for all symbols.
   [[nodiscard]] bool QueryOpenOrders(AccountId account, std::int64_t received_ns, Done done);
   // Sets `futures`.

@@ -40,6 +40,7 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kAssets, kGet, "/admin/v1/assets", "", kReaders, Scope::kCluster},
     AdminEndpoint{Id::kSymbols, kGet, "/admin/v1/symbols", "", kReaders, Scope::kCluster},
     AdminEndpoint{Id::kAccount, kGet, "/admin/v1/account", "", kReaders, Scope::kCluster},
+    AdminEndpoint{Id::kAccountList, kGet, "/admin/v1/accounts", "", kReaders, Scope::kCluster},
     AdminEndpoint{Id::kAudit, kGet, "/admin/v1/audit", "", kReaders},
     AdminEndpoint{Id::kTransfers, kGet, "/admin/v1/transfers", "", kReaders},
     AdminEndpoint{Id::kMigrations, kGet, "/admin/v1/moves", ""},

@@ -58,6 +58,7 @@ enum class AdminEndpointId : std::uint8_t {
   kTrialBalance,
   kRiskReport,
   kOperator,
+  kAccountList,
 };
 
 // Where a Coordinator sends a request.
