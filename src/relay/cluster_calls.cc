@@ -23,7 +23,8 @@ constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
 constexpr std::string_view kStatusUnknown = R"("code":-1007,)";
 // The headers that a node reads. All others concern only the client's connection to this process.
 constexpr std::array<std::string_view, 6> kForwardedHeaders = {
-    "X-MBX-APIKEY", "Authorization", "X-MBX-TIME-UNIT", "Content-Type", RequestTraces::kIdHeader, kPointHeader};
+    "X-MBX-APIKEY", "Authorization",          "X-MBX-TIME-UNIT",
+    "Content-Type", RequestTraces::kIdHeader, kPointHeader};
 
 // "https://host:port/path" → "https://host:port"; empty: the text is not a URL.
 std::string OriginOf(std::string_view url) {
@@ -123,6 +124,14 @@ void ClusterCalls::Send(const std::string& cluster, Recipient recipient,
   call->extra = std::move(extra);
   call->done = std::move(done);
   const auto state = state_();
+  if (state != nullptr && state->map().epoch != epoch_) {
+    // After a promotion, the old site may still respond as a leader.
+    epoch_ = state->map().epoch;
+    std::erase_if(leaders_, [&](const auto& leader) {
+      const PartitionCluster* const listed = state->map().FindCluster(leader.first);
+      return listed == nullptr || !IsNodeOf(*listed, leader.second);
+    });
+  }
   const bool is_down = IsSilent(cluster) || (state != nullptr && state->IsDown(cluster));
   call->until_ns = clock_.MonotonicNs() +
                    (is_down ? limits_.down_deadline : limits_.deadline).count() * kNsPerMs;

@@ -98,6 +98,7 @@ class ClusterCalls {
   const Limits limits_;
   std::map<std::string, std::string> leaders_;  // by cluster: the last node to respond as leader
   std::set<std::string> silent_;                // cluster names
+  std::uint64_t epoch_ = 0;                     // of the map that lists all of leaders_
   std::size_t rotation_ = 0;
   HttpCall attempt_;  // reused, so that its strings need no allocation
 };
