@@ -29,6 +29,8 @@
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 #include "sequencer/state_machine_driver.h"
+#include "log_replay/lost_tail.h"
+#include "log_replay/loss_file.h"
 
 namespace lockstep {
 namespace {
@@ -66,14 +68,21 @@ Status SeedBuilder::Open(const std::string& history_directory) {
   return Status::Ok();
 }
 
-Result<BuiltSeed> SeedBuilder::Finish(std::int64_t position, LogTail tail, std::string origin,
+Result<BuiltSeed> SeedBuilder::Finish(std::int64_t position, TimelineCause loss, std::string origin,
                                       const std::string& directory) {
   LOCKSTEP_RETURN_IF_ERROR(WriteHistory(position, directory));
   LOCKSTEP_RETURN_IF_ERROR(WriteState(position, directory));
   LOCKSTEP_RETURN_IF_ERROR(WriteLogBase(directory, position));
   LOCKSTEP_RETURN_IF_ERROR(WriteFirstRules(directory, first_rules_));
+  const LogTail tail = loss == TimelineCause::kNone ? LogTail::kComplete : LogTail::kMayBeLost;
+  const bool begins_timeline =
+      tail == LogTail::kMayBeLost && exchange_->driver.rules() >= kRulesOfTimelines;
+  if (begins_timeline) {
+    LOCKSTEP_RETURN_IF_ERROR(WriteLossNote(directory, {.cause = loss, .position = position}));
+  }
   exchange_.reset();  // the next step needs as much memory again
   LOCKSTEP_ASSIGN_OR_RETURN(auto summary, EndLogAtSnapshot(directory, position, tail, limits_));
+  summary.begins_timeline = begins_timeline;
   LOCKSTEP_ASSIGN_OR_RETURN(auto files, ListBackupFiles(directory));
   return BuiltSeed{.manifest = {.position = position,
                                 .created_ns = SystemClock().WallNs(),
@@ -123,12 +132,12 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
   LOCKSTEP_RETURN_IF_ERROR(builder.Open(data_part::kHistory.In(data_directory)));
   LOCKSTEP_RETURN_IF_ERROR(log->Recover(builder.state()));
   LOCKSTEP_ASSIGN_OR_RETURN(auto seed,
-                            builder.Finish(log->applied_position(), LogTail::kComplete,
+                            builder.Finish(log->applied_position(), TimelineCause::kNone,
                                            "the exchange in " + data_directory, directory));
   return std::move(seed.manifest);
 }
 
-Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position,
+Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position, TimelineCause cause,
                                   const EngineLimits& limits, const std::string& directory) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto log, StoredLog::Open(source));
   log.SetCommitted(position);
@@ -143,7 +152,7 @@ Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t positi
   // The settings may still name one of these entries.
   LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(source));
   LOCKSTEP_RETURN_IF_ERROR(skipped.Write(directory));
-  return builder.Finish(position, LogTail::kMayBeLost, "the log in " + source, directory);
+  return builder.Finish(position, cause, "the log in " + source, directory);
 }
 
 }  // namespace lockstep

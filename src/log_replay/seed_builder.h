@@ -13,9 +13,9 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "engine/config/engine_limits.h"
-#include "log_replay/lost_tail.h"
 #include "log_replay/seed_summary.h"
 #include "protocol/rules.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -41,8 +41,9 @@ class SeedBuilder {
 
   // Writes the seed into `directory`, which must exist. The new log will begin at `position`,
   // which must not be before the last entry. After an error, discard the directory.
+  // Unless `loss` is kNone, the seed is guarded, and its first leader begins a timeline.
   // kCorruption: history ends elsewhere. kIoError.
-  [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, LogTail tail, std::string origin,
+  [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, TimelineCause loss, std::string origin,
                                          const std::string& directory);
 
  private:
@@ -64,7 +65,7 @@ class SeedBuilder {
 
 // Goes back to `position` of the log in `source`, a backup or a stopped node's data, and guards the
 // seed. Completes the history in `source`.
-[[nodiscard]] Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position,
+[[nodiscard]] Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position, TimelineCause cause,
                                                 const EngineLimits& limits,
                                                 const std::string& directory);
 

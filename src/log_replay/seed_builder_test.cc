@@ -8,6 +8,8 @@
 #include "log_replay/initial_rules.h"
 #include "log_replay/written_log_for_test.h"
 #include "sequencer/aeron/recording/log_base.h"
+#include "log_replay/loss_file.h"
+#include "log_replay/lost_tail.h"
 
 namespace lockstep {
 namespace {
@@ -40,7 +42,7 @@ class SeedBuilderTest : public WrittenLogTest {
   }
 
   Result<BuiltSeed> RollBack(const Written& to) {
-    auto seed = SeedForRollback(data(), to.position, kSmallEngine, seed_.path());
+    auto seed = SeedForRollback(data(), to.position, TimelineCause::kRestore, kSmallEngine, seed_.path());
     EXPECT_EQ(restored_.replayer.LoadSnapshot(seed_.path(), to.position).ok(), seed.has_value());
     return seed;
   }
@@ -94,6 +96,17 @@ TEST_F(SeedBuilderTest, AStateWithNothingToGuardStillFitsItsLog) {
   EXPECT_EQ(restored_.replayer.entries(), 6);
 }
 
+TEST_F(SeedBuilderTest, ASeedAsksForATimelineOnlyIfItsRulesHaveThem) {
+  ASSERT_TRUE(RollBack(last_));
+  EXPECT_EQ(ReadLossNote(seed_.path()).value().cause, TimelineCause::kNone);
+  const Written newer = Write("activate_rules rules=9 known_by_all=9");
+  const TemporaryDirectory later;
+  ASSERT_TRUE(SeedForRollback(data(), newer.position, TimelineCause::kRecovery, kSmallEngine, later.path()));
+  const LossNote loss = ReadLossNote(later.path()).value();
+  EXPECT_EQ(loss.cause, TimelineCause::kRecovery);
+  EXPECT_EQ(loss.position, newer.position);
+}
+
 TEST_F(SeedBuilderTest, ARollbackActivatesNoNewerRules) {
   ASSERT_TRUE(WriteFirstRules(data(), 7).ok());
   ASSERT_TRUE(RollBack(last_));
@@ -107,7 +120,7 @@ TEST_F(SeedBuilderTest, EverySourceGivesTheSameGuardedStateAndARepeatKeepsIt) {
   SeedBuilder builder(kSmallEngine);
   ASSERT_TRUE(builder.Open(history.path()).ok());
   ASSERT_TRUE(Replayer(builder.state()).Replay(ChunkSource(Chunk(0, last_))).ok());
-  ASSERT_TRUE(builder.Finish(last_.position, LogTail::kMayBeLost, "chunks", other.path()));
+  ASSERT_TRUE(builder.Finish(last_.position, TimelineCause::kRestore, "chunks", other.path()));
   for (int repeat = 0; repeat < 2; ++repeat) {
     const auto before =
         EndLogAtSnapshot(other.path(), last_.position, LogTail::kMayBeLost, kSmallEngine);
@@ -117,7 +130,7 @@ TEST_F(SeedBuilderTest, EverySourceGivesTheSameGuardedStateAndARepeatKeepsIt) {
 
 TEST_F(SeedBuilderTest, HistoryFromAfterTheSeedIsRefused) {
   const TemporaryDirectory later;
-  ASSERT_TRUE(SeedForRollback(data(), last_.position, kSmallEngine, later.path()));
+  ASSERT_TRUE(SeedForRollback(data(), last_.position, TimelineCause::kRestore, kSmallEngine, later.path()));
   EXPECT_FALSE(RollBack(funded_));
 }
 

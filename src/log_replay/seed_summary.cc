@@ -114,6 +114,9 @@ std::string Describe(const SeedSummary& summary) {
   if (summary.guards_sessions) {
     text += "Each durable FIX session must log on with a reset.\n";
   }
+  if (summary.begins_timeline) {
+    text += "The cluster will begin a new timeline. Then run `lockstep admin reconcile`.\n";
+  }
   return text;
 }
 
@@ -146,6 +149,7 @@ void WriteSeedSummary(const SeedSummary& summary, JsonWriter& json) {
   json.Field("lastPaymentId", summary.last_payment_id);
   WriteOpenItems("withdrawals", summary.withdrawals, json);
   json.Field("withdrawalsSuspended", summary.guards_custody);
+  json.Field("beginsTimeline", summary.begins_timeline);
 }
 
 }  // namespace lockstep

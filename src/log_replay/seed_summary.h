@@ -42,6 +42,7 @@ struct SeedSummary {
   // What lost_tail.h has changed. The other fields describe the state before that.
   bool guards_custody = false;
   bool guards_sessions = false;
+  bool begins_timeline = false;
 
   [[nodiscard]] bool is_guarded() const { return guards_custody || guards_sessions; }
 };

@@ -119,7 +119,8 @@ ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr
                       const std::uint64_t stored = history_->commands_processed();
                       return HistoryProgress{.seen = history_->commands_seen(), .stored = stored};
                     },
-                .events = &events_},
+                .events = &events_,
+.open_epoch = std::bind_front(&TimelineKeeper::OpenEpoch, &timeline_.keeper())},
                commands_, *sequencer_, driver_, log_clock_),
       keys_(std::move(keys)),
       audit_(std::move(audit)),
@@ -139,6 +140,7 @@ ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr
       page_(MakeWebPage(config_)),
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
                      first_trading_loop()) {
+  engine_.SetTimelineListener(std::bind_front(&TimelineKeeper::OnState, &timeline_.keeper()));
   events_.KeepOutOfForks();
   events_.SetStarting(true);
   router_reader_.SetBackground();
@@ -227,6 +229,7 @@ void ExchangeProcess::Watch() {
   if (driver_.rules() >= kRulesOfAuditArchives) {
     audit_->ArchiveAt(AuditLog::kArchiveBytes);
   }
+  timeline_.Watch();
   role_->Watch();
   OpenAccounts();
   WatchStorage();

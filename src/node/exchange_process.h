@@ -67,6 +67,7 @@
 #include "sequencer/members/node_status.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
+#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 
@@ -163,6 +164,7 @@ class ExchangeProcess {
   MatchingEngine engine_;
   StateMachineDriver driver_;
   ExchangePools pools_;
+  NodeTimeline timeline_{config_, leadership_, driver_, submit_};
   LogClock log_clock_{clock_, driver_};
   LogTimeWatch log_time_watch_{log_clock_, clock_, config_.data_directory};
   // Declared before the log, which checks with history before it removes old entries.

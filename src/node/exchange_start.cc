@@ -112,6 +112,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::OpenStores(
   }
   std::unique_ptr<ExchangeProcess> process(
       new ExchangeProcess(std::move(role), std::move(keys), std::move(audit), sbe_config));
+  LOCKSTEP_RETURN_IF_ERROR(process->timeline_.Open());
   LOCKSTEP_RETURN_IF_ERROR(process->OpenHistory());
   return process;
 }
@@ -174,6 +175,7 @@ void ExchangeProcess::AddProcessMetrics() {
   metrics_.AddCounter("lockstep_log_fast_path_total",
                       "Commits on a thread of the binary gateway instead of the sequencer thread",
                       {}, [this] { return static_cast<double>(fast_path_.runs()); });
+  timeline_.AddMetrics(metrics_);
   log_time_watch_.AddMetrics(metrics_);
   AddDiskMetrics(metrics_, config_.data_directory);
 }
@@ -186,6 +188,7 @@ void ExchangeProcess::AttachRole() {
                  .submit = submit_,
                  .pools = pools_,
                  .history = *history_,
+.timeline = timeline_,
                  .keys = *keys_,
                  .audit = *audit_,
                  .dev_setup = dev_setup_,
@@ -198,6 +201,7 @@ void ExchangeProcess::AttachRole() {
 Status ExchangeProcess::Recover() {
   LOCKSTEP_RETURN_IF_ERROR(role_->Recover());
   engine_thread_.Start();
+  commands_.NotifyReader();  // the first epoch may be open already
   sequencer_thread_.Start();
   return role_->OnEngineStarted();
 }
@@ -223,6 +227,7 @@ void ExchangeProcess::AwaitMarket() {
     return driver_.is_silent() && clock_.MonotonicNs() < give_up_ns && !IsStopSignalPending();
   };
   while (is_silent()) {
+    role_->WhileReplaying();
     const timespec pause = {0, 10 * kNsPerMs};  // the replay needs the cores
     nanosleep(&pause, nullptr);
   }

@@ -82,7 +82,7 @@ LAYERS = {
     "client": ". rest",
     "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
-    "gateway/admin": "actions .",
+    "gateway/admin": "witness|actions .",
     "auth_service": "credentials . http",
     "traffic": ". replay",
     "backup": ". shipping store",

@@ -248,7 +248,7 @@ int Restore(const BackupArguments& arguments) {
     return FailCommand("cluster", node.error());
   }
   const Status restored =
-      RestoreMember(arguments.directory, *manifest, node->config.data_directory, arguments.replace);
+      RestoreMember(arguments.directory, *manifest, node->config, arguments.replace);
   return restored.ok() ? PrintRestored(node->config, *manifest) : FailCommand("cluster", restored);
 }
 

@@ -68,7 +68,7 @@ Result<ReplayedStore> ReplayStore(const StoreReplaySource& source, const StoredB
     return Error(StatusCode::kInvalidArgument, "the store cannot restore so early a moment");
   }
   LOCKSTEP_ASSIGN_OR_RETURN(
-      replayed.seed, builder.Finish(replayed.last.position, LogTail::kMayBeLost,
+      replayed.seed, builder.Finish(replayed.last.position, TimelineCause::kRestore,
                                     "the backup of cluster " + source.catalog.cluster_id, seed));
   return replayed;
 }

@@ -25,9 +25,10 @@ inline constexpr Part kLogBase{"log-base"};  // the position of the seed
 inline constexpr Part kFirstRules{"first-rules"};
 inline constexpr Part kSkippedEntries{"skipped-entries"};
 inline constexpr Part kExecutedTo{"executed-to"};
+inline constexpr Part kLossNote{"loss-note"};  // a timeline is due
 
 inline constexpr std::array kReplacedByRestore = {
-    kArchive, kCluster, kSnapshots, kHistory, kLogBase, kFirstRules, kSkippedEntries, kExecutedTo};
+    kArchive, kCluster, kSnapshots, kHistory, kLogBase, kFirstRules, kSkippedEntries, kExecutedTo, kLossNote};
 
 // ---- the node's own parts, which a restore keeps ----
 
@@ -35,6 +36,8 @@ inline constexpr Part kJournal{"journal"};  // a standalone exchange's log; a re
 inline constexpr Part kLock{"lock"};
 inline constexpr Part kContents{"contents"};  // the parts that must exist
 inline constexpr Part kClock{"clock"};
+inline constexpr Part kOriginal{"original"};  // tells the directory from its copies
+inline constexpr Part kUnsynced{"unsynced"};  // the journal may not survive a power loss
 inline constexpr Part kAbortedAt{"aborted-at"};
 inline constexpr Part kAuditLog{"audit.log"};
 inline constexpr Part kIncoming{"incoming"};  // a backup that is being installed

@@ -21,6 +21,7 @@
 #include "gateway/api/offsite_replies.h"
 #include "gateway/api/parameters.h"
 #include "gateway/gateway_limits.h"
+#include "gateway/admin/witness/point_gate.h"
 
 namespace lockstep {
 namespace {
@@ -50,10 +51,16 @@ class HttpApiReply final : public ApiReply {
     if (!response.redirect_to.empty()) {
       reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
+    if (points_ != nullptr) {
+      points_->Stamp(reply);
+    }
     responder_->Send(std::move(reply));
   }
 
+  void StampWith(const PointGate& points) { points_ = &points; }
+
  private:
+  const PointGate* points_ = nullptr;
   std::shared_ptr<HttpResponder> responder_;
   std::string target_;
 };
@@ -65,6 +72,8 @@ struct HeldRequest {
   Parameters parameters;
   std::string json;
   std::string peer;
+  std::string point;  // empty: the sender is no witness
+  std::shared_ptr<HttpApiReply> reply;
 };
 
 }  // namespace
@@ -77,6 +86,7 @@ class AdminGateway::Impl final : public HttpHandler {
         second_operator_(deps.second_operator),
         trading_(deps.trading),
         partition_(deps.partition),
+        points_(deps.timeline, deps.trading),
         authorization_(deps.keys, deps.clock),
         in_flight_(deps.shared.in_flight),
         router_(deps.shared.leader_router),
@@ -103,13 +113,14 @@ class AdminGateway::Impl final : public HttpHandler {
     const AdminEndpointMatch match = FindAdminEndpoint(request.method(), request.path());
     ApiCall call;
     call.received_ns = request.received_ns();
-    call.reply = std::make_shared<HttpApiReply>(
+    const auto reply = std::make_shared<HttpApiReply>(
         std::move(responder), router_.is_clustered() ? TargetOf(request) : std::string());
+    call.reply = reply;
     if (match.endpoint == nullptr) {
       call.Reject(MakeRouteError(AllowedMethods(AdminEndpoints(), request.path())));
       return;
     }
-    Run(*match.endpoint, call, request);
+    Run(*match.endpoint, call, request, reply);
   }
 
   void SetRefusal(TradingRefusal refusal) {
@@ -136,7 +147,7 @@ class AdminGateway::Impl final : public HttpHandler {
   [[nodiscard]] const PaymentAges& ages() const { return ages_; }
 
  private:
-  void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request) {
+  void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request, const std::shared_ptr<HttpApiReply>& reply) {
     OperatorRequest received(request, NameOf(endpoint), static_cast<std::uint64_t>(endpoint.id),
                              authorization_, reference_, endpoint.roles,
                              static_cast<std::uint64_t>(TwinOf(endpoint.id)));
@@ -149,20 +160,37 @@ class AdminGateway::Impl final : public HttpHandler {
     if (const IrreversibleAct* const act = FindIrreversibleAct(endpoint.id)) {
       call.reply = offsite_.InFrontOf(std::move(call.reply), act->bodies);
     }
-    if (!endpoint.action.empty() && executor_.RespondIfDuplicate(call)) {
+    const std::string_view point = points_.PointOf(request, call.identity);
+    if (point.empty() && !endpoint.action.empty() && executor_.RespondIfDuplicate(call)) {
       return;
     }
-    if (router_.Admits(NeedOf(endpoint))) {
-      Serve(endpoint, call, attempt, received.reader());
-    } else if (!router_.Redirect(call)) {
-      auto held =
-          std::make_shared<HeldRequest>(HeldRequest{.endpoint = endpoint,
-                                                    .call = call,
-                                                    .parameters = received.parameters().Copy(),
-                                                    .json = std::string(attempt.parameters),
-                                                    .peer = std::string(attempt.peer)});
-      router_.Hold(call, NeedOf(endpoint), [this, held] { Resume(*held); });
+    const bool is_admitted = router_.Admits(NeedOf(endpoint));
+    if (is_admitted && point.empty()) {
+      return Serve(endpoint, call, attempt, received.reader());
     }
+    const auto held =
+        std::make_shared<HeldRequest>(HeldRequest{.endpoint = endpoint,
+                                                  .call = call,
+                                                  .parameters = received.parameters().Copy(),
+                                                  .json = std::string(attempt.parameters),
+                                                  .peer = std::string(attempt.peer),
+                                                  .point = std::string(point),
+                                                  .reply = reply});
+    if (is_admitted) {
+      CheckPoint(held);
+    } else {
+      router_.Divert(call, NeedOf(endpoint), [this, held] { CheckPoint(held); });
+    }
+  }
+
+  void CheckPoint(const std::shared_ptr<HeldRequest>& held) {
+    if (held->point.empty()) {
+      return Resume(*held);
+    }
+    points_.Admit(held->point, held->call, [this, held] {
+      held->reply->StampWith(points_);
+      Resume(*held);
+    });
   }
 
   // Returns the endpoint's name in the audit log.
@@ -286,6 +314,7 @@ class AdminGateway::Impl final : public HttpHandler {
   const SecondOperatorRule second_operator_;
   IoThread& trading_;
   const PartitionView* const partition_;
+  PointGate points_;
   GatewayCounters counters_;
   Authorization authorization_;
   CommandsInFlight& in_flight_;

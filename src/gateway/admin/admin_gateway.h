@@ -31,6 +31,7 @@
 namespace lockstep {
 
 class PaymentAges;
+class TimelineKeeper;
 
 class AdminGateway {
  public:
@@ -47,6 +48,7 @@ class AdminGateway {
     const PartitionView* partition = nullptr;  // null: there are no other clusters
     // Runs a query once history has everything that the engine has applied.
     std::function<void(std::function<void(const HistoryView&)>)> read_history{};
+    TimelineKeeper* timeline = nullptr;  // null: points are ignored
     SecondOperatorRule second_operator{};
   };
   explicit AdminGateway(const Dependencies& deps);

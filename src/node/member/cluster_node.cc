@@ -74,7 +74,7 @@ ClusterNode::ClusterNode(const Parts& parts)
               .driver = parts.driver,
               .sequencer = parts.sequencer,
               .submit = parts.submit}),
-      recovery_(parts.config, parts.sequencer, parts.ingress_gate, parts.history),
+      recovery_(parts.config, parts.sequencer, parts.ingress_gate, parts.history, parts.timeline),
       history_watch_(parts.config, parts.history),
       stall_rule_(parts.config.members.size()),
       member_keys_(parts.config),
@@ -157,6 +157,7 @@ Newcomer ClusterNode::AsNewcomer() const {
 
 JoinResponse ClusterNode::MayTakePart(std::int64_t recorded_position) {
   const std::vector<NodeStatus> others = Peers();
+  recovery_.LearnLoss(others);
   JoinResponse response = MayJoin(
       {.member = parts_.config.member, .recorded = recorded_position, .log_base = log_base_},
       others, parts_.config.members.size());
@@ -310,6 +311,7 @@ std::string ClusterNode::StatusJson() const {
   status.is_direct = IsReachedDirectly(parts_.config);
   status.links = links_;
   status.skips = skip_gate_.votes();
+  parts_.timeline.AddTo(status);
   return ToJson(status);
 }
 
@@ -326,6 +328,7 @@ void ClusterNode::Watch() {
   }
   parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
   RestartIfStalled(others);
+  recovery_.LearnLoss(others);
   recovery_.Step(others, RequireLeader().ok());
   history_watch_.Step(AsNewcomer(), others);
   rules_.Step(others, RequireLeader().ok());

@@ -43,6 +43,7 @@
 #include "sequencer/members/peer_watcher.h"
 #include "sequencer/members/stall_rule.h"
 #include "sequencer/state_machine_driver.h"
+#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 
@@ -57,6 +58,7 @@ class ClusterNode final : public ClusterControl {
     AeronSequencer& sequencer;
     IngressGate& ingress_gate;
     HistoryRecorder& history;
+    NodeTimeline& timeline;
     // Submits an internal command to the ingress ring. Returns false if the ring is full.
     std::function<bool(std::span<const std::byte> command)> submit;
   };
@@ -77,6 +79,8 @@ class ClusterNode final : public ClusterControl {
   void AwaitCatchUp(std::int64_t give_up_ns);
   // Whether this node may join the cluster now. The sequencer's hooks call this.
   [[nodiscard]] JoinResponse MayTakePart(std::int64_t recorded_position);
+  // See NodeRecovery::LearnLoss. Watch and MayTakePart include this.
+  void LearnLoss() const { recovery_.LearnLoss(Peers()); }
   // Why this node may not join yet. Empty if it may, or before the first check.
   [[nodiscard]] std::string WaitsFor() const;
   // For /healthz: reports that this node has had no leader for a long time.

@@ -123,7 +123,7 @@ Status Promotion::ReplaceStandby() {
   LOCKSTEP_ASSIGN_OR_RETURN(const std::int64_t position, TakeOverLog(builder.state()));
   LOCKSTEP_ASSIGN_OR_RETURN(
       const BuiltSeed seed,
-      builder.Finish(position, is_complete_ ? LogTail::kComplete : LogTail::kMayBeLost,
+      builder.Finish(position, is_complete_ ? TimelineCause::kNone : TimelineCause::kPromotion,
                      "the promoted standby at " + config_.standby->rest, incoming));
   LOCKSTEP_RETURN_IF_ERROR(AwaitLease());
   WriteReport(seed.summary);
@@ -212,9 +212,16 @@ void Promotion::WriteReport(const SeedSummary& summary) {
       fenced_members_ == members ? "" : "; the new cluster will keep trying", Describe(summary),
       is_complete_ ? "Nothing is missing.\n"
                    : "MISSING: all that the old cluster did after that time, including its orders "
-                     "and trades with higher ids.\nThe new cluster reuses those ids, so clients "
-                     "must look up their orders by client order id.\n");
-  if (!is_complete_ && !config_.coordinator.service.empty()) {
+                     "and trades with higher ids.\n");
+  const bool needs_manual_repair = !is_complete_ && !summary.begins_timeline;
+  if (summary.begins_timeline && config_.timelines.closes_markets.value_or(true)) {
+    record_.report += "The markets accept only cancels until you reconcile.\n";
+  }
+  if (needs_manual_repair) {
+    record_.report +=
+        "The new cluster reuses those ids, so clients must look up their orders by client order id.\n";
+  }
+  if (needs_manual_repair && !config_.coordinator.service.empty()) {
     record_.report +=
         "Reconcile the transfers before you change the Coordinator's map: see docs/promotion.md.\n";
   }

@@ -31,6 +31,8 @@
 #include "sequencer/snapshot_store.h"
 #include "store/directory_contents.h"
 #include "store/open_store.h"
+#include "log_replay/loss_file.h"
+#include "node/recovery/rollback.h"
 
 namespace lockstep {
 namespace {
@@ -106,13 +108,14 @@ Status StartNewLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
   const std::int64_t begin = NewestSnapshot(data).position;
+  LOCKSTEP_RETURN_IF_ERROR(WriteLossNote(data, {.cause = TimelineCause::kNewLog, .position = begin}));
   if (begin != 0) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
                               EndLogAtSnapshot(data, begin, LogTail::kMayBeLost, config.engine));
     LogGuards("journal", summary);
   }
   if (HasHistory(data)) {
-    // Later rows have order and trade ids that the market will reuse.
+    // Later rows describe orders and trades that the new log lacks.
     const auto end = EndOfHistory(data);
     LOCKSTEP_RETURN_IF_ERROR(!end           ? end.error()
                              : *end > begin ? SetHistoryAside(data)
@@ -238,7 +241,11 @@ Status CheckNodeParts(const ExchangeConfig& config) {
   }
   if (config.begin_anew) {
     // If only history is lost, the node continues with a gap.
-    return lost.ends_with(data_part::kArchive.name) ? SetAside(data) : Status::Ok();
+    if (!lost.ends_with(data_part::kArchive.name)) {
+      return Status::Ok();
+    }
+    LOCKSTEP_RETURN_IF_ERROR(SetAside(data));
+    return AcceptedLoss{.stage = AcceptedLoss::Stage::kBegunAnew}.Write(data);
   }
   const std::string advice =
       std::string("To begin without the data of this node, start it once with ") + kBeginAnewOption;

@@ -216,6 +216,7 @@ Status PrepareNode(const ExchangeConfig& config) {
       const auto lock, LockDataDirectory(config.data_directory, SystemClock(), kHealLockWaitNs));
   LOCKSTEP_RETURN_IF_ERROR(CheckNodeParts(config));
   LOCKSTEP_RETURN_IF_ERROR(HealIfDue(config));
+  LOCKSTEP_RETURN_IF_ERROR(DoubtIfCopied(config));
   return GuardAcceptedLoss(config);
 }
 

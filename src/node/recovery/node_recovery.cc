@@ -16,6 +16,8 @@
 #include "node/recovery/restart.h"
 #include "sequencer/members/identity_rule.h"
 #include "sequencer/members/recovery_rule.h"
+#include "sequencer/members/loss_rule.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -28,14 +30,33 @@ bool HasSurvivingLog(const NodeStatus& member, std::int64_t position) {
              : end > position && member.log_doubt != Describe(LogDoubt::kNewData);
 }
 
+// Why entries may be lost if a majority is in doubt. kNone: no timeline is needed, or a seed has one.
+TimelineCause CauseOfLoss(AcceptedLoss::Stage stage, LogDoubt doubt, bool is_any_log_left) {
+  using enum AcceptedLoss::Stage;
+  if (stage == kReusedSeed || stage == kRestored) {
+    return TimelineCause::kRestore;
+  }
+  if (!is_any_log_left) {
+    return stage == kBegunAnew ? TimelineCause::kNewLog : TimelineCause::kNone;
+  }
+  if (stage == kCopying || stage == kRejoining) {
+    return TimelineCause::kNone;
+  }
+  if (stage == kCopiedBack) {
+    return TimelineCause::kCopiedData;
+  }
+  return doubt == LogDoubt::kPowerLoss ? TimelineCause::kPowerLoss : TimelineCause::kLostDisks;
+}
+
 }  // namespace
 
 NodeRecovery::NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
-                           IngressGate& gate, const HistoryRecorder& history)
+                           IngressGate& gate, const HistoryRecorder& history, NodeTimeline& timeline)
     : config_(config),
       sequencer_(sequencer),
       gate_(gate),
       history_(history),
+      timeline_(timeline),
       identity_(config.data_directory),
       // PrepareNode has refused an unreadable file.
       loss_(AcceptedLoss::Read(config.data_directory).value_or(AcceptedLoss())) {
@@ -86,8 +107,46 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
     RestartProcess();
     std::_Exit(kExitFailed);
   }
+  if (std::string why = AnnounceLoss(response.floor->end, others); !why.empty()) {
+    return why;
+  }
+  was_admitted_ = true;
   sequencer_.SetVoteFloor(*response.floor);
   return {};
+}
+
+std::string NodeRecovery::AnnounceLoss(const LastEntry& best, std::span<const NodeStatus> others) {
+  const TimelineCause cause =
+      CauseOfLoss(accepted_loss().stage, sequencer_.log_doubt(), best.term >= 0);
+  // During a new cluster's first election, logs appear while its members are still in doubt.
+  if (was_admitted_ || cause == TimelineCause::kNone ||
+      !MayHaveLostEntries(others, config_.members.size())) {
+    return {};
+  }
+  if (const Status noted = timeline_.NoteLoss({.cause = cause, .position = best.position});
+      !noted.ok()) {
+    return noted.message();
+  }
+  const NodeStatus* const uninformed = FindUninformed(others, best.position);
+  return uninformed == nullptr
+             ? std::string()
+             : fmt::format("member {} must first note that entries may be lost", uninformed->member);
+}
+
+void NodeRecovery::LearnLoss(std::span<const NodeStatus> others) const {
+  if (HasLeader(others) || sequencer_.role() == Role::kLeader) {
+    return;
+  }
+  for (const NodeStatus& other : others) {
+    if (other.lost_after < 0) {
+      continue;
+    }
+    const Status noted = timeline_.NoteLoss(
+        {.cause = static_cast<TimelineCause>(other.loss_cause), .position = other.lost_after});
+    if (!noted.ok()) {
+      LogWarning("cluster", "{}", noted.message());
+    }
+  }
 }
 
 std::string NodeRecovery::WhyForeign(std::span<const NodeStatus> all) const {

@@ -1,5 +1,5 @@
 // Readmits a node whose log is in doubt to its cluster, and manages the cluster id. Applies
-// recovery_rule.h and identity_rule.h of sequencer/members.
+// recovery_rule.h, loss_rule.h and identity_rule.h of sequencer/members.
 //
 // Threads: Admit runs in the sequencer's hooks, Step and AdvanceAcceptedLoss on the owner's thread,
 // all other methods on any thread.
@@ -19,6 +19,7 @@
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/ingress_gate.h"
 #include "sequencer/members/node_status.h"
+#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 
@@ -26,7 +27,7 @@ class NodeRecovery {
  public:
   // The arguments must outlive this object.
   NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer, IngressGate& gate,
-               const HistoryRecorder& history);
+               const HistoryRecorder& history, NodeTimeline& timeline);
 
   [[nodiscard]] std::string cluster_id() const { return identity_.id(); }
   [[nodiscard]] bool is_in_doubt() const { return sequencer_.log_doubt() != LogDoubt::kNone; }
@@ -48,6 +49,8 @@ class NodeRecovery {
                               std::span<const NodeStatus> all);
   // Goes to the next stage if it is due, which may restart the process. Step includes this.
   void AdvanceAcceptedLoss(std::span<const NodeStatus> others);
+  // Notes a loss that another member has found, in case this node wins the election.
+  void LearnLoss(std::span<const NodeStatus> others) const;
   // If true, another member may not have replaced its log with the seed yet.
   [[nodiscard]] bool is_rejoining() const {
     return accepted_loss().stage == AcceptedLoss::Stage::kRejoining;
@@ -58,6 +61,8 @@ class NodeRecovery {
   [[nodiscard]] AcceptedLoss accepted_loss() const;
   [[nodiscard]] bool IsBestLogCopied(const AcceptedLoss& loss,
                                      std::span<const NodeStatus> others) const;
+  // Returns what the loss rule waits for, or "". `best` is the end of the most complete log.
+  [[nodiscard]] std::string AnnounceLoss(const LastEntry& best, std::span<const NodeStatus> others);
   void RestartToGuard(AcceptedLoss::Stage stage);
   void ReportError(const Status& status);
 
@@ -65,11 +70,13 @@ class NodeRecovery {
   AeronSequencer& sequencer_;
   IngressGate& gate_;
   const HistoryRecorder& history_;
+  NodeTimeline& timeline_;
   std::vector<std::int32_t> other_ids_;
   ClusterIdentity identity_;
   mutable std::mutex mutex_;  // guards loss_
   AcceptedLoss loss_;
   bool is_doubt_reported_ = false;  // the doubt has been reported
+  bool was_admitted_ = false;
   std::string last_error_;
 };
 

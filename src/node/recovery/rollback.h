@@ -19,7 +19,7 @@ namespace lockstep {
 // Installs a backup. Only the next start can tell whether that is a rollback, because another
 // member may still have the log. Errors: see RestoreFromCopy.
 [[nodiscard]] Status RestoreMember(const std::string& backup, BackupManifest manifest,
-                                   const std::string& data_directory, bool replace);
+                                   const ExchangeConfig& config, bool replace);
 
 // How far this member has come with a rollback. It survives a restart.
 struct AcceptedLoss {
@@ -33,6 +33,10 @@ struct AcceptedLoss {
     // After `cluster restore`:
     kRestored = 4,        // until this member has caught up with a surviving log
     kGuardingBackup = 5,  // no log has survived: the next start guards the state, if it needs that
+    // Until this member follows a leader. Entries are lost only if a majority is in doubt:
+    kReusedSeed = 6,  // a cluster may have run from this seed before
+    kBegunAnew = 7,   // --begin-anew has set the remains of the log aside
+    kCopiedBack = 8,  // the data directory is a copy
   };
 
   // kCorruption, kIoError.
@@ -43,6 +47,9 @@ struct AcceptedLoss {
   LastEntry end{};  // of the best log, or of the backup
   std::vector<std::int32_t> given_up{};
 };
+
+// Call at a start. Puts the log in doubt if the data directory is a copy.
+[[nodiscard]] Status DoubtIfCopied(const ExchangeConfig& config);
 
 // Call at a start. Guards the state, all or nothing, if it is due.
 [[nodiscard]] Status GuardAcceptedLoss(const ExchangeConfig& config);

@@ -63,6 +63,7 @@ class MemberRole final : public ReplicaRole {
                                                              .sequencer = *sequencer_,
                                                              .ingress_gate = parts().ingress_gate,
                                                              .history = parts().history,
+.timeline = parts().timeline,
                                                              .submit = parts().submit});
     handler_ =
         std::make_unique<ClusterHandler>(ClusterHandler::Dependencies{.clock = parts().clock,
@@ -86,6 +87,7 @@ class MemberRole final : public ReplicaRole {
     return Status::Ok();
   }
 
+  void WhileReplaying() override { node_->LearnLoss(); }
   void AwaitCatchUp(std::int64_t give_up_ns) override { node_->AwaitCatchUp(give_up_ns); }
   void OnServing() override { RecordParts(config_); }
 

@@ -30,6 +30,7 @@
 #include "sequencer/log_clock.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
+#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 
@@ -64,6 +65,7 @@ class NodeRole {
     ExchangePools::Submit submit;
     ExchangePools& pools;
     HistoryRecorder& history;
+    NodeTimeline& timeline;
     NodeKeys& keys;
     AuditLog& audit;
     DevSetup& dev_setup;
@@ -105,6 +107,8 @@ class NodeRole {
   // Loads the newest snapshot, and replays the log or begins to.
   [[nodiscard]] virtual Status Recover() = 0;
   [[nodiscard]] virtual Status OnEngineStarted() { return Status::Ok(); }
+  // Called often while the replay of old entries is due, which may need an election first.
+  virtual void WhileReplaying() {}
   // Waits for the entries that other nodes have. `give_up_ns` is a monotonic time.
   virtual void AwaitCatchUp(std::int64_t /*give_up_ns*/) {}
   virtual void OnCaughtUp() {}

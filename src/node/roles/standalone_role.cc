@@ -10,6 +10,9 @@
 #include "protocol/rules.h"
 #include "sequencer/journal/journal_sequencer.h"
 #include "sequencer/members/node_status.h"
+#include "base/logging.h"
+#include "node/recovery/start_marks.h"
+#include "node/recovery/node_heal.h"
 
 namespace lockstep {
 namespace {
@@ -52,20 +55,56 @@ class StandaloneRole final : public NodeRole {
     parts().driver.EndSilence();  // history may belong to a longer log
     parts().listen_keys.NoteRules(sequencer_->recovery().stored_rules, parts().clock.WallNs());
     parts().history.Recovered(sequencer_->applied_position());
-    return Status::Ok();
+    return NoticeRollback();
   }
 
-  Status OnEngineStarted() override { return config_.dev ? CreateDevMarket() : Status::Ok(); }
+  Status OnEngineStarted() override {
+    // Otherwise a query could see the state before a due timeline.
+    const timespec pause = {0, kNsPerMs};
+    while (!parts().timeline.keeper().IsEpochOpened() && !sequencer_->storage_failed() &&
+           !IsStopSignalPending()) {
+      nanosleep(&pause, nullptr);
+    }
+    return config_.dev ? CreateDevMarket() : Status::Ok();
+  }
+
   // Until the log has the pool sizes, a replay takes them from the settings, which may have changed
   // by then. So they must precede the first client's command.
   void OnCaughtUp() override { LogPoolSizes(); }
   void OnServing() override { RecordParts(config_); }
   void Watch() override { LogPoolSizes(); }
 
+  void Stop(const Clients& clients) override {
+    if (clients.were_served && !sequencer_->storage_failed()) {
+      WarnAboutMark(MarkAsSynced(config_.data_directory));
+    }
+  }
+
  private:
   static constexpr std::uint64_t kCommandsAhead = 16'384;    // few, so an idle exchange stays small
   static constexpr std::int64_t kRepublishBytes = 16 << 20;  // about 60,000 orders
   static constexpr std::int64_t kDevSetupNs = 60 * kNsPerSecond;
+
+  Status NoticeRollback() {
+    const std::string& data = config_.data_directory;
+    const bool is_copy = config_.timelines.detects_copies && IsCopiedDirectory(data);
+    if (is_copy || HasLostUnsyncedEntries(data)) {
+      LOCKSTEP_RETURN_IF_ERROR(parts().timeline.NoteLoss(
+          {.cause = is_copy ? TimelineCause::kCopiedData : TimelineCause::kPowerLoss,
+           .position = sequencer_->applied_position()}));
+    }
+    WarnAboutMark(config_.timelines.detects_copies ? MarkAsOriginal(data) : Status::Ok());
+    WarnAboutMark(config_.journal.sync == SyncPolicy::kAlways ? MarkAsSynced(data)
+                                                              : MarkAsUnsynced(data));
+    return Status::Ok();
+  }
+
+  // An exchange with a full disk must still start, and serve queries.
+  static void WarnAboutMark(const Status& marked) {
+    if (!marked.ok()) {
+      LogWarning("timeline", "the next start may misjudge a rollback: {}", marked.message());
+    }
+  }
 
   void LogPoolSizes() { parts().pools.Step(parts().pools.wanted(), parts().submit); }
 
@@ -104,6 +143,7 @@ class StandaloneRole final : public NodeRole {
     status.committed = status.applied = parts().driver.applied_position();
     status.digest = parts().driver.digest();
     status.wall_ns = MachineNsOf(parts().clock);
+    parts().timeline.AddTo(status);
     return ToJson(status);
   }
 

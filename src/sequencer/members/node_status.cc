@@ -183,6 +183,12 @@ std::string ToJson(const NodeStatus& status) {
       json.Field("name", pool.name);
       json.Field("size", pool.size);
     });
+    json.Field("timeline", status.timeline);
+    json.Field("unreconciled", status.is_unreconciled);
+    if (status.lost_after >= 0) {
+      json.Field("lostAfterPosition", status.lost_after);
+      json.Field("lossCause", status.loss_cause);
+    }
     if (status.knows_recovery) {
       WriteRecovery(status, json);
     }
@@ -227,6 +233,10 @@ Result<NodeStatus> ParseNodeStatus(std::string_view json) {
       pool.Take("name", size.name);
       pool.Take("size", size.size);
     });
+    reader.Take("timeline", status.timeline);
+    reader.Take("unreconciled", status.is_unreconciled);
+    reader.Take("lostAfterPosition", status.lost_after);
+    reader.Take("lossCause", status.loss_cause);
     ReadRecovery(reader, status);
     return Status::Ok();
   });

@@ -98,6 +98,11 @@ struct NodeStatus {
   bool is_direct = false;  // no proxy can stand between its `rest` address and its HTTP port
   std::optional<MemberLinks> links{};  // empty: an earlier version
   std::vector<SkipVote> skips{};
+  std::int64_t timeline = 0;  // its id; 0: the log has lost nothing
+  bool is_unreconciled = false;
+  // A loss that has no timeline yet: see loss_rule.h.
+  std::int64_t lost_after = -1;
+  std::uint32_t loss_cause = 0;  // a TimelineCause
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);

@@ -1,0 +1,53 @@
+// Keeps a process's loss note on disk until the log has its timeline, and reports that timeline to
+// operators.
+//
+// Threads: Open and Watch run on the main thread, all other methods on any thread.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <mutex>
+#include <span>
+#include <string>
+
+#include "base/leadership.h"
+#include "base/status.h"
+#include "gateway/admin/witness/timeline_keeper.h"
+#include "net/web/metrics.h"
+#include "node/config/exchange_config.h"
+#include "protocol/timeline/loss_note.h"
+#include "sequencer/members/node_status.h"
+#include "sequencer/state_machine_driver.h"
+
+namespace lockstep {
+
+class NodeTimeline {
+ public:
+  // The references must outlive this object.
+  NodeTimeline(const ExchangeConfig& config, const Leadership& leadership,
+               const StateMachineDriver& driver,
+               std::function<bool(std::span<const std::byte> command)> submit);
+
+  // Reads the note of a seed or an earlier run. kCorruption, kIoError.
+  [[nodiscard]] Status Open();
+  // Returns once the note is durable. An open note keeps its cause. kIoError.
+  [[nodiscard]] Status NoteLoss(LossNote loss);
+  // Call a few times a second.
+  void Watch();
+
+  [[nodiscard]] TimelineKeeper& keeper() { return keeper_; }
+  void AddTo(NodeStatus& status) const;
+  void AddMetrics(Metrics& metrics) const;
+  // A line for /healthz, or nothing.
+  [[nodiscard]] std::string Notice() const;
+
+ private:
+  const std::string& directory_;
+  TimelineKeeper keeper_;
+  std::mutex mutex_;  // guards the file and has_file_
+  bool has_file_ = false;
+  std::uint64_t reported_ = 0;  // the unreconciled timeline that the process's log names
+};
+
+}  // namespace lockstep
