@@ -171,6 +171,14 @@ groups:
           summary: "{{ $labels.instance }} may have lost log entries, and has not caught up for five minutes."
           runbook: "`lockstep cluster --node NODE status` shows which member the node is waiting for: start that member. If it is permanently lost, see `lockstep cluster --node NODE recover`."
           docs: docs/recovery.md#what-happens
+      - alert: LockstepTimelineUnreconciled
+        expr: max by (cluster) (lockstep_timeline_unreconciled) == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} may have lost log entries, so its withdrawals, transfers or markets wait."
+          runbook: "`lockstep admin reconcile --custody FILE` shows the differences. Add `--apply` to repair them and reopen the markets."
+          docs: docs/timelines.md#reconcile
       - alert: LockstepHealing
         expr: lockstep_healing == 1
         for: 10m

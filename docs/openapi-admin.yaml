@@ -2023,6 +2023,7 @@ components:
         id: {type: integer, format: int64}
         state: {type: string, enum: [HELD, APPROVED, CLAIMED, CONFIRMED, REJECTED, RELEASED]}
         alreadyApplied: {type: boolean}
+        accountId: {type: integer, format: int64, description: The account that a deposit has credited}
     Withdrawals:
       type: object
       additionalProperties: false

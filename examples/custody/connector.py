@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Connects one network's wallet to Lockstep: supplies deposit addresses, reports deposits, and pays withdrawals.
 
-The connector stores nothing, and each of its steps is idempotent, so it may be killed at any point.
+The wallet holds all state, and each step is idempotent, so the connector may be killed at any time.
 LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET hold a key with the CUSTODY role."""
 
 import argparse
@@ -29,6 +29,7 @@ class Connector:
     def __init__(self, api: SignedApi, wallet: PlayChain) -> None:
         self.api = api
         self.wallet = wallet
+        self.api.point = wallet.last_point()  # an exchange that has lost this point suspends its withdrawals
         self.workers = ThreadPoolExecutor(PARALLEL_REQUESTS)
         self.postponed: dict[object, float] = {}  # when to retry each failed item, by id
 
@@ -54,8 +55,9 @@ class Connector:
         self.call("POST", "deposit-address", network=self.wallet.network, address=address["id"])
 
     def report_deposit(self, deposit: Item) -> None:
-        self.call("POST", "deposit", externalId=deposit["id"], network=self.wallet.network, address=deposit["address"],
-                  asset=deposit["asset"], amount=deposit["amount"])
+        credit = self.call("POST", "deposit", externalId=deposit["id"], network=self.wallet.network, address=deposit["address"],
+                           asset=deposit["asset"], amount=deposit["amount"])
+        self.wallet.note_payment(deposit["id"], credit.get("accountId"), self.api.point)
         # After a crash here, the deposit is reported again, and the exchange recognizes its id.
         self.wallet.mark_reported(deposit["id"])
         logging.info("deposit %(id)s credited: %(amount)s %(asset)s", deposit)
@@ -77,6 +79,7 @@ class Connector:
         # The customer may have cancelled since the list was read. Only a successful claim permits a payment.
         if withdrawal["state"] != "CLAIMED":
             self.call("POST", "withdrawal/claim", **claim)
+        self.wallet.note_payment(str(withdrawal["id"]), withdrawal["accountId"], self.api.point)
         # After a crash from here on, the withdrawal is listed as CLAIMED, and the wallet repeats its first result.
         transaction = self.wallet.pay_once(int(withdrawal["id"]), withdrawal["address"], withdrawal["addressTag"], withdrawal["asset"], withdrawal["amount"])
         if transaction is None:

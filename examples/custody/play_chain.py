@@ -21,6 +21,7 @@ CREATE TABLE IF NOT EXISTS holdings (asset TEXT PRIMARY KEY, amount TEXT);
 CREATE TABLE IF NOT EXISTS addresses (address TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS unreported (id TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS payouts (withdrawal INTEGER PRIMARY KEY, content TEXT, transfer TEXT);  -- no transfer: refused permanently
+CREATE TABLE IF NOT EXISTS notes (payment TEXT PRIMARY KEY, account INTEGER, point TEXT);
 INSERT INTO wallet SELECT 1 + abs(random() % 1000000000) WHERE NOT EXISTS (SELECT * FROM wallet);
 """
 
@@ -63,6 +64,15 @@ class PlayChain:
     def mark_reported(self, deposit: str) -> None:
         with self._transaction():
             self._sql("DELETE FROM unreported WHERE id = ?", [deposit])
+
+    def note_payment(self, payment: str, account: int | None, point: str | None) -> None:
+        """Stores what the exchange could forget: a payment's account, and a point of the log that includes the payment."""
+        with self._transaction():
+            self._sql("INSERT INTO notes VALUES (?, ?, ?) ON CONFLICT (payment) DO UPDATE SET point = excluded.point", [payment, account, point])
+
+    def last_point(self) -> str:
+        with self._lock:
+            return self._sql("SELECT max(point) FROM notes").fetchone()[0] or ""
 
     def pay_once(self, withdrawal: int, address: str, tag: str, asset: str, amount: str) -> str | None:
         """Returns the payment's transaction id, or None if the withdrawal will never be paid. Raises an exception if it cannot decide yet.

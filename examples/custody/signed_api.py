@@ -4,6 +4,7 @@ import contextlib
 import hmac
 import http.client
 import json
+import threading
 import time
 import urllib.parse
 from typing import Any
@@ -38,6 +39,10 @@ class SignedApi:
         self.url = url.rstrip("/")
         self.key = key
         self.secret = secret.encode()
+        # The newest point of the exchange's log that a response has named. None: do not ask for points.
+        self.point: str | None = None
+        self._timeline: str | None = None
+        self._lock = threading.Lock()
 
     def call(self, method: str, path: str, **parameters: object) -> Any:
         """Returns the response's JSON, or raises Rejected or Unavailable."""
@@ -47,6 +52,7 @@ class SignedApi:
         signature = hmac.new(self.secret, query.encode(), "sha256").hexdigest()
         try:
             response, body = self.send(method, f"{path}?{query}&signature={signature}")
+            self._keep_point(response)
             if response.status in (418, 429):
                 raise Unavailable("the rate limit is reached", float(response.getheader("Retry-After", "60")))
             if response.status == 200:
@@ -61,14 +67,25 @@ class SignedApi:
     def send(self, method: str, target: str) -> tuple[http.client.HTTPResponse, bytes]:
         """Sends a path and query that are already signed. A redirect cannot switch TLS off."""
         url = urllib.parse.urlsplit(self.url + target)
+        headers = {"X-MBX-APIKEY": self.key}
+        if self.point is not None:
+            headers["X-Lockstep-Point"] = self.point or "none"
         for _ in range(MAX_REDIRECTS + 1):
             uses_tls = url.scheme == "https" or self.url.startswith("https:")
             connect = http.client.HTTPSConnection if uses_tls else http.client.HTTPConnection
             with contextlib.closing(connect(url.netloc, timeout=TIMEOUT_S)) as connection:
-                connection.request(method, f"{url.path}?{url.query}", headers={"X-MBX-APIKEY": self.key})
+                connection.request(method, f"{url.path}?{url.query}", headers=headers)
                 response = connection.getresponse()
                 body = response.read()
             if response.status != 307:
                 break
             url = urllib.parse.urlsplit(response.getheader("Location", ""))
         return response, body
+
+    def _keep_point(self, response: http.client.HTTPResponse) -> None:
+        """Parallel responses arrive in any order. Within one timeline, the later point has the greater text."""
+        if point := response.getheader("X-Lockstep-Point"):
+            with self._lock:
+                timeline = response.getheader("X-Lockstep-Timeline")
+                self.point = max(self.point or "", point) if timeline == self._timeline else point
+                self._timeline = timeline

@@ -44,7 +44,8 @@ HttpReply ToReply(HttpResult response) {
   if (response.Header("Content-Type").starts_with("text/csv")) {
     reply.content_type = kCsvContentType;
   }
-  for (const std::string_view name : {"Retry-After", "Allow", "X-Lockstep-Next", "X-Lockstep-Point", "X-Lockstep-Timeline"}) {
+  for (const std::string_view name :
+       {"Retry-After", "Allow", "X-Lockstep-Next", "X-Lockstep-Point", "X-Lockstep-Timeline"}) {
     if (const std::string_view value = response.Header(name); !value.empty()) {
       reply.headers.emplace_back(name, value);
     }

@@ -20,6 +20,8 @@
 #include "engine/matching_engine.h"
 #include "history/history_recorder.h"
 #include "log_replay/initial_rules.h"
+#include "log_replay/loss_file.h"
+#include "log_replay/lost_tail.h"
 #include "log_replay/replayer.h"
 #include "log_replay/stored_log.h"
 #include "sequencer/aeron/recording/log_base.h"
@@ -29,8 +31,6 @@
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 #include "sequencer/state_machine_driver.h"
-#include "log_replay/lost_tail.h"
-#include "log_replay/loss_file.h"
 
 namespace lockstep {
 namespace {
@@ -137,8 +137,9 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
   return std::move(seed.manifest);
 }
 
-Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position, TimelineCause cause,
-                                  const EngineLimits& limits, const std::string& directory) {
+Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position,
+                                  TimelineCause cause, const EngineLimits& limits,
+                                  const std::string& directory) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto log, StoredLog::Open(source));
   log.SetCommitted(position);
   SeedBuilder builder(limits);

@@ -43,8 +43,8 @@ class SeedBuilder {
   // which must not be before the last entry. After an error, discard the directory.
   // Unless `loss` is kNone, the seed is guarded, and its first leader begins a timeline.
   // kCorruption: history ends elsewhere. kIoError.
-  [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, TimelineCause loss, std::string origin,
-                                         const std::string& directory);
+  [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, TimelineCause loss,
+                                         std::string origin, const std::string& directory);
 
  private:
   struct OfflineExchange;
@@ -65,8 +65,8 @@ class SeedBuilder {
 
 // Goes back to `position` of the log in `source`, a backup or a stopped node's data, and guards the
 // seed. Completes the history in `source`.
-[[nodiscard]] Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position, TimelineCause cause,
-                                                const EngineLimits& limits,
+[[nodiscard]] Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position,
+                                                TimelineCause cause, const EngineLimits& limits,
                                                 const std::string& directory);
 
 }  // namespace lockstep

@@ -6,10 +6,10 @@
 #include <string>
 
 #include "log_replay/initial_rules.h"
-#include "log_replay/written_log_for_test.h"
-#include "sequencer/aeron/recording/log_base.h"
 #include "log_replay/loss_file.h"
 #include "log_replay/lost_tail.h"
+#include "log_replay/written_log_for_test.h"
+#include "sequencer/aeron/recording/log_base.h"
 
 namespace lockstep {
 namespace {
@@ -42,7 +42,8 @@ class SeedBuilderTest : public WrittenLogTest {
   }
 
   Result<BuiltSeed> RollBack(const Written& to) {
-    auto seed = SeedForRollback(data(), to.position, TimelineCause::kRestore, kSmallEngine, seed_.path());
+    auto seed =
+        SeedForRollback(data(), to.position, TimelineCause::kRestore, kSmallEngine, seed_.path());
     EXPECT_EQ(restored_.replayer.LoadSnapshot(seed_.path(), to.position).ok(), seed.has_value());
     return seed;
   }
@@ -101,7 +102,8 @@ TEST_F(SeedBuilderTest, ASeedAsksForATimelineOnlyIfItsRulesHaveThem) {
   EXPECT_EQ(ReadLossNote(seed_.path()).value().cause, TimelineCause::kNone);
   const Written newer = Write("activate_rules rules=9 known_by_all=9");
   const TemporaryDirectory later;
-  ASSERT_TRUE(SeedForRollback(data(), newer.position, TimelineCause::kRecovery, kSmallEngine, later.path()));
+  ASSERT_TRUE(SeedForRollback(data(), newer.position, TimelineCause::kRecovery, kSmallEngine,
+                              later.path()));
   const LossNote loss = ReadLossNote(later.path()).value();
   EXPECT_EQ(loss.cause, TimelineCause::kRecovery);
   EXPECT_EQ(loss.position, newer.position);
@@ -130,7 +132,8 @@ TEST_F(SeedBuilderTest, EverySourceGivesTheSameGuardedStateAndARepeatKeepsIt) {
 
 TEST_F(SeedBuilderTest, HistoryFromAfterTheSeedIsRefused) {
   const TemporaryDirectory later;
-  ASSERT_TRUE(SeedForRollback(data(), last_.position, TimelineCause::kRestore, kSmallEngine, later.path()));
+  ASSERT_TRUE(
+      SeedForRollback(data(), last_.position, TimelineCause::kRestore, kSmallEngine, later.path()));
   EXPECT_FALSE(RollBack(funded_));
 }
 

@@ -93,7 +93,7 @@ void ExchangeProcess::MakeAdminGateway() {
                                        history_->Ask(driver_.applied_position(), std::move(query));
                                      },
                                  .timeline = &timeline_.keeper(),
-.second_operator = config_.second_operator});
+                                 .second_operator = config_.second_operator});
   revocations_ = std::make_unique<RevocationHandler>(
       RevocationHandler::Dependencies{.clock = log_clock_,
                                       .keys = keys_->store(),
@@ -218,7 +218,7 @@ Status ExchangeProcess::StartWebServer(const WebServerOptions& web_options,
        .stream = *stream_loops_.front(),
        .metrics = metrics_,
        .trouble = [this] { return Health(); },
-.notice = [this] { return timeline_.Notice(); },
+       .notice = [this] { return timeline_.Notice(); },
        .why_not_leading = [this] { return WhyNotLeading(); },
        .refuse = [this](const HttpRequest& request) { return binance_->Refuse(request); },
        .is_operator = [this](const HttpRequest& request) { return access_.IsOperator(request); },

@@ -120,7 +120,7 @@ ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr
                       return HistoryProgress{.seen = history_->commands_seen(), .stored = stored};
                     },
                 .events = &events_,
-.open_epoch = std::bind_front(&TimelineKeeper::OpenEpoch, &timeline_.keeper())},
+                .open_epoch = std::bind_front(&TimelineKeeper::OpenEpoch, &timeline_.keeper())},
                commands_, *sequencer_, driver_, log_clock_),
       keys_(std::move(keys)),
       audit_(std::move(audit)),

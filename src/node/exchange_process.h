@@ -52,6 +52,7 @@
 #include "node/dev/dev_setup.h"
 #include "node/dev/visitor_routes.h"
 #include "node/node_partition.h"
+#include "node/recovery/node_timeline.h"
 #include "node/roles/node_role.h"
 #include "node/services/exchange_pools.h"
 #include "node/services/internal_access.h"
@@ -67,7 +68,6 @@
 #include "sequencer/members/node_status.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
-#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 

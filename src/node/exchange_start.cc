@@ -188,7 +188,7 @@ void ExchangeProcess::AttachRole() {
                  .submit = submit_,
                  .pools = pools_,
                  .history = *history_,
-.timeline = timeline_,
+                 .timeline = timeline_,
                  .keys = *keys_,
                  .audit = *audit_,
                  .dev_setup = dev_setup_,

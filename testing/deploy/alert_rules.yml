@@ -191,6 +191,14 @@ tests:
       - {expr: *firing, eval_time: 14m, exp_samples: []}
       - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepLogInDoubt"}', value: 1}]}
 
+  - name: LockstepTimelineUnreconciled
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_timeline_unreconciled{instance="a",cluster="A"}', values: '0x10 1x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 11m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepTimelineUnreconciled"}', value: 1}]}
+
   - name: LockstepHealing
     interval: 1m
     input_series:

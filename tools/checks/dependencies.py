@@ -50,7 +50,7 @@ LIBRARIES = {
                           "gateway/fix/binance gateway/fix/durable",
     "gateway/admin": "net protocol auth audit history routing gateway gateway/api gateway/ledger",
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
-    "relay": "net routing gateway/api",
+    "relay": "net protocol routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
     "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay",
     "backup": "net protocol client",

@@ -101,6 +101,10 @@ int ShowStatus(const Arguments& arguments) {
     for (const SurveyedNode& seen : all) {
       PrintProblems(seen);
     }
+    if (leader != nullptr && leader->status && leader->status->is_unreconciled) {
+      fmt::print("timeline {} is not reconciled: run `lockstep admin reconcile`\n",
+                 leader->status->timeline);
+    }
   }
   return leader == nullptr ? kExitFailed : 0;
 }

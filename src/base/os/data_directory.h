@@ -27,8 +27,9 @@ inline constexpr Part kSkippedEntries{"skipped-entries"};
 inline constexpr Part kExecutedTo{"executed-to"};
 inline constexpr Part kLossNote{"loss-note"};  // a timeline is due
 
-inline constexpr std::array kReplacedByRestore = {
-    kArchive, kCluster, kSnapshots, kHistory, kLogBase, kFirstRules, kSkippedEntries, kExecutedTo, kLossNote};
+inline constexpr std::array kReplacedByRestore = {kArchive,        kCluster,    kSnapshots,
+                                                  kHistory,        kLogBase,    kFirstRules,
+                                                  kSkippedEntries, kExecutedTo, kLossNote};
 
 // ---- the node's own parts, which a restore keeps ----
 

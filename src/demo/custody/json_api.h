@@ -13,6 +13,7 @@
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
 #include "client/rest/spot_api.h"
+#include "protocol/log_point.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -24,16 +25,31 @@ class JsonApi {
   // Any response but 200 is an error, with the response as its message.
   [[nodiscard]] Status Call(RestMethod method, std::string_view path, RestParameters parameters,
                             rapidjson::Document* response = nullptr) {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto received,
-                              api_.rest().Send(api_.Sign(method, path, std::move(parameters))));
+    RestRequest request = api_.Sign(method, path, std::move(parameters));
+    if (is_witness_) {
+      request.point = point_.empty() ? std::string(kNoPoint) : point_;
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto received, api_.rest().Send(request));
+    if (!received.point.empty()) {
+      point_ = received.point;
+    }
     if (received.status != 200 || (response != nullptr && !ParseJson(received.body, *response))) {
       return {StatusCode::kUnavailable, std::string(path) + ": " + received.body};
     }
     return Status::Ok();
   }
 
+  // From now on each request carries the newest log point, beginning with this one or none.
+  void WitnessFrom(std::string point) {
+    is_witness_ = true;
+    point_ = std::move(point);
+  }
+  [[nodiscard]] const std::string& point() const { return point_; }
+
  private:
   SpotApi api_;
+  bool is_witness_ = false;
+  std::string point_;
 };
 
 // A member's text, or the digits of a number. Empty: there is no such member.

@@ -30,6 +30,7 @@ CREATE TABLE IF NOT EXISTS holdings (asset TEXT PRIMARY KEY, amount TEXT);
 CREATE TABLE IF NOT EXISTS addresses (address TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS unreported (id TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS payouts (withdrawal INTEGER PRIMARY KEY, content TEXT, transfer TEXT);
+CREATE TABLE IF NOT EXISTS notes (payment TEXT PRIMARY KEY, account INTEGER, point TEXT);
 INSERT INTO wallet SELECT 1 + abs(random() % 1000000000) WHERE NOT EXISTS (SELECT * FROM wallet);
 )";
 
@@ -117,6 +118,20 @@ Result<std::vector<PlayTransfer>> PlayChain::UnreportedDeposits() {
 
 Status PlayChain::MarkReported(const std::string& deposit) {
   return Transact([&] { Sql("DELETE FROM unreported WHERE id = ?", {deposit}); });
+}
+
+Status PlayChain::NotePayment(const PlayTransfer& payment, const std::string& point) {
+  return Transact([&] {
+    Sql("INSERT INTO notes VALUES (?, nullif(?, ''), ?) ON CONFLICT (payment) DO UPDATE SET point "
+        "= excluded.point",
+        {payment.id, payment.account, point});
+  });
+}
+
+Result<std::string> PlayChain::LastPoint() {
+  Rows rows;
+  LOCKSTEP_RETURN_IF_ERROR(Transact([&] { rows = Sql("SELECT max(point) FROM notes"); }));
+  return rows[0][0];
 }
 
 Result<std::optional<std::string>> PlayChain::PayOnce(const PlayTransfer& withdrawal) {

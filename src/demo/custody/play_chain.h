@@ -33,6 +33,7 @@ struct PlayTransfer {
   std::string asset;
   std::string amount;
   std::string tag = {};
+  std::string account = {};
 };
 
 class PlayChain {
@@ -48,6 +49,10 @@ class PlayChain {
   [[nodiscard]] Result<std::string> NewAddress();
   [[nodiscard]] Result<std::vector<PlayTransfer>> UnreportedDeposits();
   [[nodiscard]] Status MarkReported(const std::string& deposit);
+  // Stores what the exchange could forget: a payment's account, and a log point that includes it.
+  [[nodiscard]] Status NotePayment(const PlayTransfer& payment, const std::string& point);
+  // Empty if there is none.
+  [[nodiscard]] Result<std::string> LastPoint();
   // Returns the transaction id, or nullopt if the address is not a play address. A withdrawal
   // always gets the same result. An error means "not yet".
   [[nodiscard]] Result<std::optional<std::string>> PayOnce(const PlayTransfer& withdrawal);

@@ -20,6 +20,10 @@ std::string CustodyPath(std::string_view name) { return "/admin/v1/custody/" + s
 Status PlayConnector::RunRound() {
   std::erase_if(postponed_until_ns_,
                 [this](const auto& entry) { return entry.second <= clock_.MonotonicNs(); });
+  if (api_.point().empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto stored, chain_.LastPoint());
+    api_.WitnessFrom(stored);
+  }
   LOCKSTEP_RETURN_IF_ERROR(SupplyAddresses());
   LOCKSTEP_ASSIGN_OR_RETURN(const auto deposits, chain_.UnreportedDeposits());
   for (const PlayTransfer& deposit : deposits) {
@@ -47,14 +51,18 @@ Status PlayConnector::SupplyAddresses() {
   return Status::Ok();
 }
 
-Status PlayConnector::ReportDeposit(const PlayTransfer& deposit) {
+Status PlayConnector::ReportDeposit(PlayTransfer deposit) {
+  rapidjson::Document credit;
   LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("deposit"),
                                      RestParameters()
                                          .Add("externalId", deposit.id)
                                          .Add("network", kPlayNetwork)
                                          .Add("address", deposit.address)
                                          .Add("asset", deposit.asset)
-                                         .Add("amount", deposit.amount)));
+                                         .Add("amount", deposit.amount),
+                                     &credit));
+  deposit.account = JsonMemberText(credit, "accountId");
+  LOCKSTEP_RETURN_IF_ERROR(chain_.NotePayment(deposit, api_.point()));
   // After a crash here, the deposit is reported again, and the exchange recognises its id.
   LOCKSTEP_RETURN_IF_ERROR(chain_.MarkReported(deposit.id));
   fmt::print("deposit {} credited: {} {}\n", deposit.id, deposit.amount, deposit.asset);
@@ -85,7 +93,8 @@ Status PlayConnector::PayWithdrawals(std::string_view state) {
                                     .address = text("address"),
                                     .asset = text("asset"),
                                     .amount = text("amount"),
-                                    .tag = text("addressTag")};
+                                    .tag = text("addressTag"),
+                                    .account = text("accountId")};
       Attempt("withdrawal " + withdrawal.id, [&] { return Pay(withdrawal, are_claimed); });
     }
     next = JsonMemberText(page, "next");
@@ -100,6 +109,7 @@ Status PlayConnector::Pay(const PlayTransfer& withdrawal, bool is_claimed) {
   if (!is_claimed) {
     LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("withdrawal/claim"), claim));
   }
+  LOCKSTEP_RETURN_IF_ERROR(chain_.NotePayment(withdrawal, api_.point()));
   // After a crash from here on, the withdrawal is CLAIMED, and the wallet repeats its result.
   LOCKSTEP_ASSIGN_OR_RETURN(const auto transaction, chain_.PayOnce(withdrawal));
   if (!transaction) {

@@ -29,7 +29,7 @@ class PlayConnector {
 
  private:
   [[nodiscard]] Status SupplyAddresses();
-  [[nodiscard]] Status ReportDeposit(const PlayTransfer& deposit);
+  [[nodiscard]] Status ReportDeposit(PlayTransfer deposit);
   [[nodiscard]] Status PayWithdrawals(std::string_view state);
   [[nodiscard]] Status Pay(const PlayTransfer& withdrawal, bool is_claimed);
   void Attempt(const std::string& payment, const std::function<Status()>& step);

@@ -61,8 +61,9 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       return outcome;
     }
     case sbe::PaymentReport::sbeTemplateId(): {
-      const auto report = Decode<sbe::PaymentReport>(event.message());
+      auto report = Decode<sbe::PaymentReport>(event.message());
       outcome.payment_id = report.paymentId();
+      outcome.payment_account = report.header().account();
       outcome.count = report.stateRaw();
       outcome.already_applied = report.isRepeat() != 0;
       return outcome;

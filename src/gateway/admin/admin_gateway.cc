@@ -16,12 +16,12 @@
 #include "gateway/admin/money_reads.h"
 #include "gateway/admin/operator_request.h"
 #include "gateway/admin/payment_ages.h"
+#include "gateway/admin/witness/point_gate.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/offsite_replies.h"
 #include "gateway/api/parameters.h"
 #include "gateway/gateway_limits.h"
-#include "gateway/admin/witness/point_gate.h"
 
 namespace lockstep {
 namespace {
@@ -147,7 +147,8 @@ class AdminGateway::Impl final : public HttpHandler {
   [[nodiscard]] const PaymentAges& ages() const { return ages_; }
 
  private:
-  void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request, const std::shared_ptr<HttpApiReply>& reply) {
+  void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request,
+           const std::shared_ptr<HttpApiReply>& reply) {
     OperatorRequest received(request, NameOf(endpoint), static_cast<std::uint64_t>(endpoint.id),
                              authorization_, reference_, endpoint.roles,
                              static_cast<std::uint64_t>(TwinOf(endpoint.id)));

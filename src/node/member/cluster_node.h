@@ -33,6 +33,7 @@
 #include "node/recovery/node_backup.h"
 #include "node/recovery/node_heal.h"
 #include "node/recovery/node_recovery.h"
+#include "node/recovery/node_timeline.h"
 #include "node/recovery/skip_gate.h"
 #include "node/services/member_key.h"
 #include "sequencer/aeron/aeron_sequencer.h"
@@ -43,7 +44,6 @@
 #include "sequencer/members/peer_watcher.h"
 #include "sequencer/members/stall_rule.h"
 #include "sequencer/state_machine_driver.h"
-#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 

@@ -219,7 +219,8 @@ void Promotion::WriteReport(const SeedSummary& summary) {
   }
   if (needs_manual_repair) {
     record_.report +=
-        "The new cluster reuses those ids, so clients must look up their orders by client order id.\n";
+        "The new cluster reuses those ids, so clients must look up their orders by client order "
+        "id.\n";
   }
   if (needs_manual_repair && !config_.coordinator.service.empty()) {
     record_.report +=

@@ -22,8 +22,10 @@
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
+#include "log_replay/loss_file.h"
 #include "log_replay/lost_tail.h"
 #include "node/recovery/history_repair.h"
+#include "node/recovery/rollback.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/segment.h"
@@ -31,8 +33,6 @@
 #include "sequencer/snapshot_store.h"
 #include "store/directory_contents.h"
 #include "store/open_store.h"
-#include "log_replay/loss_file.h"
-#include "node/recovery/rollback.h"
 
 namespace lockstep {
 namespace {
@@ -108,7 +108,8 @@ Status StartNewLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
   const std::int64_t begin = NewestSnapshot(data).position;
-  LOCKSTEP_RETURN_IF_ERROR(WriteLossNote(data, {.cause = TimelineCause::kNewLog, .position = begin}));
+  LOCKSTEP_RETURN_IF_ERROR(
+      WriteLossNote(data, {.cause = TimelineCause::kNewLog, .position = begin}));
   if (begin != 0) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
                               EndLogAtSnapshot(data, begin, LogTail::kMayBeLost, config.engine));

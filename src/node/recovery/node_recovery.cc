@@ -14,10 +14,10 @@
 #include "node/cluster/cluster_survey.h"
 #include "node/recovery/history_repair.h"
 #include "node/recovery/restart.h"
-#include "sequencer/members/identity_rule.h"
-#include "sequencer/members/recovery_rule.h"
-#include "sequencer/members/loss_rule.h"
 #include "protocol/timeline/timeline.h"
+#include "sequencer/members/identity_rule.h"
+#include "sequencer/members/loss_rule.h"
+#include "sequencer/members/recovery_rule.h"
 
 namespace lockstep {
 namespace {
@@ -51,7 +51,8 @@ TimelineCause CauseOfLoss(AcceptedLoss::Stage stage, LogDoubt doubt, bool is_any
 }  // namespace
 
 NodeRecovery::NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
-                           IngressGate& gate, const HistoryRecorder& history, NodeTimeline& timeline)
+                           IngressGate& gate, const HistoryRecorder& history,
+                           NodeTimeline& timeline)
     : config_(config),
       sequencer_(sequencer),
       gate_(gate),
@@ -128,9 +129,9 @@ std::string NodeRecovery::AnnounceLoss(const LastEntry& best, std::span<const No
     return noted.message();
   }
   const NodeStatus* const uninformed = FindUninformed(others, best.position);
-  return uninformed == nullptr
-             ? std::string()
-             : fmt::format("member {} must first note that entries may be lost", uninformed->member);
+  return uninformed == nullptr ? std::string()
+                               : fmt::format("member {} must first note that entries may be lost",
+                                             uninformed->member);
 }
 
 void NodeRecovery::LearnLoss(std::span<const NodeStatus> others) const {

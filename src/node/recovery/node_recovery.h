@@ -15,11 +15,11 @@
 #include "history/history_recorder.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/config/exchange_config.h"
+#include "node/recovery/node_timeline.h"
 #include "node/recovery/rollback.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/ingress_gate.h"
 #include "sequencer/members/node_status.h"
-#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 

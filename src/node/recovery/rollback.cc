@@ -9,19 +9,19 @@
 #include <utility>
 
 #include "backup/restore.h"
+#include "base/clock.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
-#include "log_replay/seed_builder.h"
-#include "node/cluster/cluster_identity.h"
-#include "sequencer/aeron/recording/log_base.h"
-#include "base/clock.h"
 #include "base/time_units.h"
 #include "log_replay/loss_file.h"
+#include "log_replay/seed_builder.h"
+#include "node/cluster/cluster_identity.h"
 #include "node/recovery/start_marks.h"
+#include "protocol/timeline/timeline.h"
+#include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/log_marker.h"
 #include "sequencer/aeron/recording/recorded_end.h"
-#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -137,8 +137,8 @@ Status GuardAcceptedLoss(const ExchangeConfig& config) {
   loss.stage = is_backup ? AcceptedLoss::Stage::kNone : AcceptedLoss::Stage::kRejoining;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data, true));
   const TimelineCause cause = is_backup ? TimelineCause::kRestore : TimelineCause::kRecovery;
-  LOCKSTEP_ASSIGN_OR_RETURN(auto seed,
-                            SeedForRollback(data, loss.end.position, cause, config.engine, incoming));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto seed, SeedForRollback(data, loss.end.position, cause, config.engine, incoming));
   // A recovery always begins a new log. Otherwise a slower member could follow this one past the end.
   if (is_backup && !seed.summary.is_guarded()) {
     DropIncoming(data);

@@ -63,7 +63,7 @@ class MemberRole final : public ReplicaRole {
                                                              .sequencer = *sequencer_,
                                                              .ingress_gate = parts().ingress_gate,
                                                              .history = parts().history,
-.timeline = parts().timeline,
+                                                             .timeline = parts().timeline,
                                                              .submit = parts().submit});
     handler_ =
         std::make_unique<ClusterHandler>(ClusterHandler::Dependencies{.clock = parts().clock,

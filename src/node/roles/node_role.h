@@ -24,13 +24,13 @@
 #include "net/web/web_server.h"
 #include "node/config/exchange_config.h"
 #include "node/dev/dev_setup.h"
+#include "node/recovery/node_timeline.h"
 #include "node/services/exchange_pools.h"
 #include "node/services/node_keys.h"
 #include "sequencer/aeron/ingress_gate.h"
 #include "sequencer/log_clock.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
-#include "node/recovery/node_timeline.h"
 
 namespace lockstep {
 

@@ -1,18 +1,18 @@
 // A standalone exchange: its log is a journal on its own disk, and it always leads.
 #include <ctime>
 
+#include "base/logging.h"
 #include "base/os/smooth_clock.h"
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/lost_parts.h"
+#include "node/recovery/node_heal.h"
+#include "node/recovery/start_marks.h"
 #include "node/roles/node_role.h"
 #include "node/roles/status_route.h"
 #include "protocol/rules.h"
 #include "sequencer/journal/journal_sequencer.h"
 #include "sequencer/members/node_status.h"
-#include "base/logging.h"
-#include "node/recovery/start_marks.h"
-#include "node/recovery/node_heal.h"
 
 namespace lockstep {
 namespace {

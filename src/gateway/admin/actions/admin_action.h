@@ -39,9 +39,10 @@ struct StepOutcome {
     std::uint64_t next = 0;  // the number that the target expects next
     sbe::TransferState::Value state = sbe::TransferState::NONE;
   };
-  Transfer transfer;             // for transfer commands
-  MigrationState migration;      // for migration commands
-  std::uint64_t payment_id = 0;  // for deposits and withdrawals
+  Transfer transfer;                  // for transfer commands
+  MigrationState migration;           // for migration commands
+  std::uint64_t payment_id = 0;       // for deposits and withdrawals
+  std::uint64_t payment_account = 0;  // 0: the outcome is replayed
 };
 
 struct ActionStep {

@@ -146,7 +146,12 @@ AdminAction MakeDeposit(const ActionRequest& request, ParameterReader& reader,
     PutPaymentAddress(codec, address);
     codec.putExternalId(external_id);
   });
-  action.write_response = WritePaymentOutcome;
+  action.write_response = [](JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
+    WritePaymentOutcome(json, outcomes);
+    if (outcomes.front().payment_account != 0) {
+      json.Field("accountId", outcomes.front().payment_account);
+    }
+  };
   return action;
 }
 
