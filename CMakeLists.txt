@@ -87,7 +87,7 @@ lockstep_library(gateway/binance
 lockstep_library(gateway/fix DEPENDS lockstep_gateway_binance)
 lockstep_library(gateway/admin COLD DEPENDS lockstep_gateway_ledger lockstep_audit)
 lockstep_library(etcd COLD DEPENDS lockstep_client lockstep_auth)
-lockstep_library(store COLD DEPENDS lockstep_etcd PkgConfig::SQLITE PkgConfig::SODIUM)
+lockstep_library(store COLD DEPENDS lockstep_engine lockstep_etcd PkgConfig::SQLITE PkgConfig::SODIUM)
 lockstep_library(auth/feed DEPENDS lockstep_auth lockstep_client)
 lockstep_library(auth_service COLD DEPENDS lockstep_auth_feed lockstep_gateway_api lockstep_audit lockstep_store)
 lockstep_library(relay DEPENDS lockstep_gateway_api)

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "apps/common/command_error.h"
-#include "apps/common/etcd_options.h"
 #include "apps/common/http_options.h"
 #include "apps/common/password_prompt.h"
 #include "apps/common/serve_until_stopped.h"
+#include "apps/common/store_options.h"
 #include "apps/common/subcommands.h"
 #include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
@@ -62,6 +62,9 @@ Caller CommandLine() { return {.by = "CLI", .peer = {}, .client = {}, .is_truste
 
 int Serve(AuthArguments& arguments) {
   arguments.server.users.registration_is_open = !arguments.is_closed;
+  if (std::string& secret = arguments.server.place.log.secret_file; secret.empty()) {
+    secret = arguments.server.feed_secret;
+  }
   return ServeUntilStopped<AuthServer>("auth", arguments.server);
 }
 
@@ -282,14 +285,19 @@ int PrintLog(const AuthArguments& arguments) {
 int RotateMasterKey(const AuthArguments& arguments) {
   const SystemClock clock;
   const auto lock = LockDataDirectory(arguments.server.place.directory, clock, 0);
-  if (!lock) {
+  // Services on the log go on with both keys.
+  if (!lock && !arguments.server.place.log.IsUsed()) {
     return Fail(lock.error());
   }
-  const auto sealed = AuthService::RotateMasterKey(arguments.server.place, clock);
+  std::string old_key_file;
+  const auto sealed = AuthService::RotateMasterKey(arguments.server.place, clock, &old_key_file);
   if (!sealed) {
     return Fail(sealed.error());
   }
   std::printf("%zu records are now sealed with the new master key\n", *sealed);
+  std::fprintf(stderr,
+               "earlier backups need the old key: keep %s with your secrets, off this host\n",
+               old_key_file.empty() ? "it" : old_key_file.c_str());
   return 0;
 }
 
@@ -407,7 +415,7 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
   arguments->server.place.directory = "auth";
   auth.add_option("--data", arguments->server.place.directory, "The service's directory")
       ->capture_default_str();
-  AddEtcdOptions(auth, "LOCKSTEP_AUTH_ETCD", arguments->server.place.etcd);
+  AddStoreOptions(auth, "LOCKSTEP_AUTH", arguments->server.place.etcd, arguments->server.place.log);
   auth.add_flag(kBeginAnewOption, arguments->server.place.begin_anew, kBeginAnewHelp);
   CLI::App& serve = *auth.add_subcommand("serve", "Run the service until SIGTERM");
   serve.final_callback([arguments, &exit_code] { exit_code = Serve(*arguments); });
@@ -432,8 +440,11 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
       "Print the audit log in the format that `lockstep admin audit verify` reads", PrintLog)
       .add_option("--from", arguments->from, "Number of the first line")
       ->check(CLI::PositiveNumber);
+  AddMoveStoreCommand(
+      auth, [arguments] { return StorePlaceOf(arguments->server.place); }, exit_code);
   Add(auth, arguments, exit_code, "rotate-master-key",
-      "Seal everything with a new master key; the service must not be running", RotateMasterKey);
+      "Seal everything with a new master key; without --home, the service must not be running",
+      RotateMasterKey);
   Add(auth, arguments, exit_code, "rotate-token-key", "Sign tokens with a new key", RotateTokenKey);
   Add(auth, arguments, exit_code, "skip-accounts",
       "After a restore, skip the ids of accounts that were opened since the backup", SkipAccounts)

@@ -2,9 +2,9 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "apps/common/etcd_options.h"
 #include "apps/common/http_options.h"
 #include "apps/common/serve_until_stopped.h"
+#include "apps/common/store_options.h"
 #include "apps/common/subcommands.h"
 #include "node/services/coordinator_server.h"
 #include "store/open_store.h"
@@ -16,7 +16,7 @@ void AddCoordinatorCommand(CLI::App& root, int& exit_code) {
   auto config = std::make_shared<CoordinatorServerConfig>();
   coordinator.add_option("--data", config->data_directory, "Data directory; created if missing")
       ->capture_default_str();
-  AddEtcdOptions(coordinator, "LOCKSTEP_COORDINATOR_ETCD", config->etcd);
+  AddStoreOptions(coordinator, "LOCKSTEP_COORDINATOR", config->etcd, config->log);
   AddHttpOptions(coordinator, config->http);
   AddSignedRoutesOption(coordinator, config->requires_signed_routes);
   coordinator.add_option(
@@ -28,8 +28,11 @@ void AddCoordinatorCommand(CLI::App& root, int& exit_code) {
   coordinator.add_option("--feed-secret", config->auth.secret,
                          "Secret file that the Auth service and its gateways share");
   coordinator.add_flag(kBeginAnewOption, config->begin_anew, kBeginAnewHelp);
-  coordinator.callback([config, &exit_code] {
-    exit_code = ServeUntilStopped<CoordinatorServer>("coordinator", *config);
+  AddMoveStoreCommand(coordinator, [config] { return StorePlaceOf(*config); }, exit_code);
+  coordinator.callback([config, &coordinator, &exit_code] {
+    if (coordinator.get_subcommands().empty()) {
+      exit_code = ServeUntilStopped<CoordinatorServer>("coordinator", *config);
+    }
   });
 }
 

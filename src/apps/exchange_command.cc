@@ -13,12 +13,12 @@
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
+#include "base/threads/pending_stop.h"
 #include "net/tls/server_certificate.h"
 #include "net/tls/trust.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/trusted_proxies.h"
 #include "node/exchange_process.h"
-#include "node/recovery/node_heal.h"
 #include "node/recovery/restart.h"
 #include "store/open_store.h"
 

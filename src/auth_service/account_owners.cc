@@ -1,5 +1,6 @@
 #include "auth_service/account_owners.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "auth/feed/key_change.h"
 #include "auth_service/user_changes.h"
+#include "base/continuity_guards.h"
 #include "protocol/registered_accounts.h"
 #include "store/record_store.h"
 
@@ -16,10 +18,27 @@ namespace {
 
 constexpr char kOwnersComplete[] = "owners-complete";
 constexpr char kNextAccount[] = "next-account";
+constexpr char kAccountsTimeline[] = "accounts-timeline";
 constexpr std::size_t kUsersPerPage = 1'000;
 constexpr std::size_t kAccountsPerCommit = RecordStore::kMaxWrites / 2;
 
 std::string OwnerRecordName(std::uint64_t account) { return "owner/" + std::to_string(account); }
+
+// The first account of a timeline skips the ids that the lost entries may have issued. The gap
+// depends on the timeline, so that two restores of one backup continue at different ids.
+void SkipLostAccounts(Vault::Transaction& transaction) {
+  constexpr std::uint64_t kMinGap = 1'000'000;
+  constexpr std::uint64_t kGapRange = 9'999'991;
+  const std::uint64_t next = NextAccount(transaction);
+  const std::uint64_t timeline = transaction.Timeline();
+  if (timeline == 0 || transaction.Read(kAccountsTimeline) == std::to_string(timeline) ||
+      !HasGuard(ContinuityGuard::kAccountIdFloor)) {
+    return;
+  }
+  const std::uint64_t left = kLastRegisteredAccount - std::min(next, kLastRegisteredAccount);
+  ContinueAccountsAbove(transaction, next + std::min(kMinGap + timeline % kGapRange, left / 16));
+  transaction.Write(kAccountsTimeline, std::to_string(timeline));
+}
 
 Status RecordOwners(Vault& vault, const std::vector<User>& users) {
   const auto recorded = vault.Transact([&](Vault::Transaction& transaction) {
@@ -66,6 +85,7 @@ void ContinueAccountsAbove(Vault::Transaction& transaction, std::uint64_t accoun
 }
 
 UserAccount OpenAccount(Vault::Transaction& transaction, std::string label) {
+  SkipLostAccounts(transaction);
   UserAccount account{
       .id = NextAccount(transaction), .label = std::move(label), .opened_ms = transaction.NowMs()};
   while (ReadKeyRecord(transaction, ReservationChangeName(account.id))) {

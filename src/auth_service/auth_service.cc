@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "auth_service/account_owners.h"
+#include "auth_service/user_records.h"
 #include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "store/open_store.h"
@@ -23,12 +24,20 @@ constexpr char kKeyFile[] = "master.key";
 std::string KeyPath(const std::string& directory) { return directory + "/" + kKeyFile; }
 std::string NextKeyPath(const std::string& directory) { return directory + "/master.key.next"; }
 
-StoreLocation StorePlaceOf(const AuthPlace& place) {
-  return {.directory = place.directory,
-          .file = kStoreFile,
-          .etcd = place.etcd,
-          .later_file = kKeyFile,  // the key seals the store, so the store is created first
-          .begin_anew = place.begin_anew};
+Status BeginVault(const AuthPlace& place, Vault& vault) {
+  // The first record shows whether this master key belongs to the store, even if several processes
+  // create the store at the same time.
+  const auto begun = vault.Transact([](Vault::Transaction& transaction) {
+    if (!transaction.Read(Vault::kFirstRecord)) {
+      transaction.Write(Vault::kFirstRecord, "begun");
+    }
+    return AuthResult<bool>(true);
+  });
+  if (!begun) {
+    return vault.Problem();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(StorePlaceOf(place), vault.store()));
+  return BackfillOwners(vault);
 }
 
 Result<std::optional<MasterKey>> KeyFromEnvironment(const char* variable) {
@@ -45,6 +54,16 @@ Result<std::optional<MasterKey>> KeyFromEnvironment(const char* variable) {
 
 }  // namespace
 
+StoreLocation StorePlaceOf(const AuthPlace& place) {
+  return {.directory = place.directory,
+          .file = kStoreFile,
+          .etcd = place.etcd,
+          .log = place.log,
+          .later_file = kKeyFile,  // the key seals the store, so the store is created first
+          .begin_anew = place.begin_anew,
+          .sign_of_use = kUserRecords};
+}
+
 AuthService::AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> store,
                          MasterKeys keys, const UserSettings& settings, const Clock& clock)
     : clock_(clock),
@@ -58,18 +77,16 @@ AuthService::AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> st
       store_share_(place.directory, place.etcd.members.empty() ? settings.disk_reserve_mib : 0) {}
 
 Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& directory,
-                                                            RecordStore& store) {
+                                                            bool is_new_store) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto from_environment, KeyFromEnvironment(kKeyVariable));
   if (from_environment) {
     LOCKSTEP_ASSIGN_OR_RETURN(auto next, KeyFromEnvironment(kNextKeyVariable));
     return MasterKeys{.key = std::move(*from_environment), .next = std::move(next)};
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, store.Last());
   // Only create a key for an empty store: a new key cannot decrypt existing records.
-  LOCKSTEP_ASSIGN_OR_RETURN(auto key, last.version == 0
-                                          ? MasterKey::LoadOrCreate(KeyPath(directory))
-                                          : MasterKey::Load(KeyPath(directory)));
-  if (last.version == 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key, is_new_store ? MasterKey::LoadOrCreate(KeyPath(directory))
+                                                   : MasterKey::Load(KeyPath(directory)));
+  if (is_new_store) {
     LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(KeyPath(directory)));
   }
   auto next = MasterKey::Load(NextKeyPath(directory));
@@ -84,30 +101,50 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
                                                        const UserSettings& settings,
                                                        const Clock& clock) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(place.directory));
+  if (place.log.IsUsed()) {
+    return OpenInLog(place, settings, clock);
+  }
   LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenRecordStore(StorePlaceOf(place), clock));
-  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, LoadMasterKeys(place.directory, *store));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, store->Last());
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, LoadMasterKeys(place.directory, last.version == 0));
   std::unique_ptr<AuthService> service(
       new AuthService(place, std::move(store), std::move(keys), settings, clock));
-  // The first record shows whether this master key belongs to the store, even if several processes
-  // create the store at the same time.
-  const auto begun = service->vault_.Transact([](Vault::Transaction& transaction) {
-    if (!transaction.Read(Vault::kFirstRecord)) {
-      transaction.Write(Vault::kFirstRecord, "begun");
-    }
-    return AuthResult<bool>(true);
-  });
-  if (!begun) {
-    return std::unexpected(service->vault_.Problem());
-  }
-  LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(StorePlaceOf(place), *service->store_));
-  LOCKSTEP_RETURN_IF_ERROR(BackfillOwners(service->vault_));
+  LOCKSTEP_RETURN_IF_ERROR(BeginVault(place, service->vault_));
   return service;
 }
 
-Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const Clock& clock) {
+Result<std::unique_ptr<AuthService>> AuthService::OpenInLog(const AuthPlace& place,
+                                                            const UserSettings& settings,
+                                                            const Clock& clock) {
+  const auto prepare = [place, &clock](RecordStore& log) -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto loaded, LoadMasterKeys(place.directory, false));
+    Vault first(log, std::move(loaded.key), std::move(loaded.next), clock);
+    return BeginVault(place, first);
+  };
+  LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenRecordStore(StorePlaceOf(place), clock, prepare));
+  auto keys = LoadMasterKeys(place.directory, false);
+  if (!keys && MayBeNewStore(StorePlaceOf(place), clock)) {
+    keys = LoadMasterKeys(place.directory, true);
+  }
+  if (!keys) {
+    return std::unexpected(keys.error());
+  }
+  // A node must start whatever the state of its service's records.
+  if (!place.log.own_node) {
+    if (const auto last = store->Last(); !last && last.error().code() != StatusCode::kUnavailable) {
+      return std::unexpected(last.error());
+    }
+  }
+  return std::unique_ptr<AuthService>(
+      new AuthService(place, std::move(store), std::move(*keys), settings, clock));
+}
+
+Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const Clock& clock,
+                                                 std::string* old_key_file) {
   const std::string& directory = place.directory;
   LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenRecordStore(StorePlaceOf(place), clock));
-  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, LoadMasterKeys(directory, *store));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, store->Last());
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, LoadMasterKeys(directory, last.version == 0));
   const bool in_files = std::getenv(kKeyVariable) == nullptr;
   if (!keys.next) {
     if (!in_files) {
@@ -115,16 +152,28 @@ Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const C
           StatusCode::kInvalidArgument,
           std::string("put the new key into the environment variable ") + kNextKeyVariable);
     }
+    if (place.log.IsUsed()) {
+      return Error(StatusCode::kInvalidArgument,
+                   "every host needs the new key first: copy the same " + NextKeyPath(directory) +
+                       " to each, and restart their services (docs/auth.md)");
+    }
     LOCKSTEP_ASSIGN_OR_RETURN(auto next, MasterKey::LoadOrCreate(NextKeyPath(directory)));
     LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(NextKeyPath(directory)));
     keys.next = std::move(next);
   }
-  Vault vault(*store, std::move(keys.key), std::move(keys.next), clock);
-  auto sealed = vault.ResealWithNextKey();
-  if (!sealed) {
-    return sealed;
+  Vault vault(*store, keys.key.Copy(), std::move(keys.next), clock);
+  std::size_t sealed = 0;
+  // An instance that lacks the next key may write behind the first pass.
+  for (std::size_t count = 1; count != 0; sealed += count) {
+    LOCKSTEP_ASSIGN_OR_RETURN(count, vault.ResealWithNextKey());
   }
   if (in_files) {
+    const std::string kept = KeyPath(directory) + ".old-" + std::to_string(keys.key.id());
+    LOCKSTEP_RETURN_IF_ERROR(keys.key.Save(kept));
+    LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(kept));
+    if (old_key_file != nullptr) {
+      *old_key_file = kept;
+    }
     LOCKSTEP_RETURN_IF_ERROR(RenameFile(NextKeyPath(directory), KeyPath(directory)));
     LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory));
   }

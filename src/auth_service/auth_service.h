@@ -1,6 +1,6 @@
 // The Auth service without its HTTP interface: its store, and the key that seals everything in it.
 //
-// Shape: DIR/auth.db or an etcd (record_store.h), sealed with DIR/master.key or a key from the
+// Shape: the home cluster's log, DIR/auth.db or an etcd, sealed with DIR/master.key or a key from the
 // environment. Several processes, both services and command lines, may open the same store at the
 // same time. All need the same master key.
 // Threads: any; each part documents its cost.
@@ -22,6 +22,8 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "store/etcd_store.h"
+#include "store/log_store.h"
+#include "store/open_store.h"
 #include "store/record_store.h"
 
 namespace lockstep {
@@ -29,25 +31,31 @@ namespace lockstep {
 struct AuthPlace {
   std::string directory;
   EtcdLocation etcd = {.prefix = "lockstep/auth/"};  // if it has members, etcd stores the records
+  LogLocation log = {};                              // if it is used, the log stores them
   bool begin_anew = false;  // whether an empty store may replace one that was lost
 };
+
+[[nodiscard]] StoreLocation StorePlaceOf(const AuthPlace& place);
 
 class AuthService {
  public:
   // Creates the directory if it does not exist, and a master key if the store is empty.
   // Errors: as for MasterKey::Load, SqliteStore::Open and Vault; kNotFound: the store is lost
   // (open_store.h) or its master key is missing; kCorruption: the master key does not match the
-  // store.
+  // store. While a log has no leader, the service opens and its requests fail.
   [[nodiscard]] static Result<std::unique_ptr<AuthService>> Open(const AuthPlace& place,
                                                                  const UserSettings& settings,
                                                                  const Clock& clock);
 
   // Reseals everything with a new master key and returns the number of records. If the old key
   // comes from LOCKSTEP_MASTER_KEY, the new one comes from LOCKSTEP_NEXT_MASTER_KEY; otherwise it
-  // is random and replaces the old key's file. No other process may write during the rotation. The
-  // next call resumes an interrupted rotation; until then the service works with both keys.
+  // is DIR/master.key.next, and replaces the old key's file. Unless the store is in the log, a
+  // missing next key is created, and no other process may write meanwhile. The next call resumes an
+  // interrupted rotation; until then the service works with both keys. Backups need the old key, so
+  // its file is kept under the name that `old_key_file` receives.
   [[nodiscard]] static Result<std::size_t> RotateMasterKey(const AuthPlace& place,
-                                                           const Clock& clock);
+                                                           const Clock& clock,
+                                                           std::string* old_key_file = nullptr);
 
   [[nodiscard]] const Clock& clock() const { return clock_; }
   [[nodiscard]] Vault& vault() { return vault_; }
@@ -66,7 +74,10 @@ class AuthService {
     std::optional<MasterKey> next;
   };
   [[nodiscard]] static Result<MasterKeys> LoadMasterKeys(const std::string& directory,
-                                                         RecordStore& store);
+                                                         bool is_new_store);
+  [[nodiscard]] static Result<std::unique_ptr<AuthService>> OpenInLog(const AuthPlace& place,
+                                                                      const UserSettings& settings,
+                                                                      const Clock& clock);
 
   AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> store, MasterKeys keys,
               const UserSettings& settings, const Clock& clock);

@@ -12,12 +12,6 @@
 #include "net/address_list.h"
 
 namespace lockstep {
-namespace {
-
-// How often to poll for changes by another process, which cannot wake this one.
-constexpr std::chrono::milliseconds kPollInterval{20};
-
-}  // namespace
 
 KeyChange ToKeyChange(const ApiKey& key) {
   KeyChange change;
@@ -92,7 +86,10 @@ Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,
     if (response.HasChanges() || std::chrono::steady_clock::now() >= end) {
       return std::move(response.bytes);
     }
-    std::this_thread::sleep_for(kPollInterval);
+    do {
+      std::this_thread::sleep_for(feed_.PollInterval());
+    } while (std::chrono::steady_clock::now() < end &&
+             feed_.Version().value_or(0) == response.head.position.store_version);
   }
 }
 

@@ -7,6 +7,7 @@
 // Threads: any.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -39,6 +40,10 @@ class FeedService {
   [[nodiscard]] Result<ReportResponse> Take(const GatewayReport& report);
   // Increases with every change in the store. Cheap.
   [[nodiscard]] Result<std::uint64_t> Version();
+  // How often to poll for changes by another process, which cannot wake this one.
+  [[nodiscard]] std::chrono::milliseconds PollInterval() const {
+    return vault_.store().PollInterval();
+  }
 
  private:
   Vault& vault_;

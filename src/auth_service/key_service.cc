@@ -165,6 +165,7 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
     return Refuse(AuthErrorKind::kBadRequest,
                   "'publicKey' must be an Ed25519 public key as `openssl pkey -pubout` writes it.");
   }
+  transaction.MarkAsAddition();
   user.keys.push_back(key.api_key);
   transaction.Write(UserRecordName(user.name), ToJson(user));
   WriteKeyRecord(transaction, key);

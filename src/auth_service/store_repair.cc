@@ -17,6 +17,7 @@
 #include "auth_service/user_records.h"
 #include "auth_service/user_roles.h"
 #include "base/assert.h"
+#include "base/continuity_guards.h"
 #include "base/hex.h"
 #include "base/logging.h"
 #include "base/time_units.h"
@@ -29,6 +30,7 @@ using Transaction = Vault::Transaction;
 
 Status Commit(Vault& vault, const auto& work) {
   const auto done = vault.Transact([&](Transaction& transaction) {
+    transaction.MarkAsRevocation();
     work(transaction);
     return AuthResult<bool>(true);
   });
@@ -60,7 +62,9 @@ class Repair {
     bool is_repeat = false;
     LOCKSTEP_RETURN_IF_ERROR(Commit(vault_, [&](Transaction& transaction) {
       is_repeat = transaction.Read(receipt).has_value();
-      ContinueAccountsAbove(transaction, report_.last_account);
+      if (HasGuard(ContinuityGuard::kAccountIdFloor)) {
+        ContinueAccountsAbove(transaction, report_.last_account);
+      }
       if (has_gone_back_ && SessionsValidFromMs(transaction) <= report_.contact_ms) {
         InvalidateAllSessions(transaction);
         LogRepair(transaction, "STORE_WENT_BACK", "",
@@ -70,7 +74,7 @@ class Repair {
                  "revocations are taken over, and all sessions end (docs/auth.md)");
       }
     }));
-    if (is_repeat || report_.changes.empty()) {
+    if (is_repeat || report_.changes.empty() || !HasGuard(ContinuityGuard::kKeepRevocations)) {
       return Status::Ok();
     }
     for (const KeyChange& change : report_.changes) {

@@ -47,12 +47,14 @@ void RevokeKey(Vault::Transaction& transaction, User* user, ApiKey key) {
   if (user != nullptr) {
     std::erase(user->keys, key.api_key);
   }
+  transaction.MarkAsRevocation();
   key.is_revoked = true;
   key.hmac_values.clear();
   WriteKeyRecord(transaction, std::move(key));
 }
 
 void AnnounceStanding(Vault::Transaction& transaction, const User& user) {
+  transaction.MarkAsRevocation();
   const std::uint64_t main_account = user.accounts.at(0).id;
   Announce(transaction,
            StandingChangeName(main_account, {.is_disabled = user.is_disabled,
@@ -110,6 +112,7 @@ std::size_t EndSessions(Vault::Transaction& transaction, User& user,
   if (ended.sessions.empty()) {
     return count;  // the last tokens of these sessions have expired
   }
+  transaction.MarkAsRevocation();
   Announce(transaction, EndedSessionsChangeName(ended), 0);
   const auto old =
       transaction.store().List(KeyRecordName(kEndedSessionsMark), "", kMaxRemovedPerWrite);

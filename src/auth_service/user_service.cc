@@ -127,6 +127,7 @@ AuthResult<User> UserService::Create(const Caller& caller, std::string_view name
         !good) {
       return std::unexpected(good.error());
     }
+    transaction.MarkAsAddition();
     user.accounts.push_back(OpenAccount(transaction, "main"));
     if (user.accounts[0].id > kLastRegisteredAccount) {
       return Refuse(AuthErrorKind::kConflict, kNoIdsLeft);
@@ -267,6 +268,7 @@ AuthResult<UserAccount> UserService::AddAccount(const Caller& caller, const std:
     if (user.accounts.size() >= kMaxAccounts) {
       return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAccounts) + " accounts");
     }
+    transaction.MarkAsAddition();
     UserAccount account = OpenAccount(transaction, *label);
     if (account.id > kLastRegisteredAccount) {
       return Refuse(AuthErrorKind::kConflict, kNoIdsLeft);

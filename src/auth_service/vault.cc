@@ -92,6 +92,14 @@ std::optional<std::string> Vault::Transaction::Read(const std::string& name) {
   return read.text;
 }
 
+std::uint64_t Vault::Transaction::Timeline() {
+  const auto timeline = status_.ok() ? vault_.store_.Timeline() : 0;
+  if (!timeline) {
+    status_ = timeline.error();
+  }
+  return timeline.value_or(0);
+}
+
 void Vault::Transaction::Replace(const std::string& name, std::string text) {
   static_cast<void>(Read(name));
   Write(name, std::move(text));
@@ -140,6 +148,7 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
     for (auto& [name, text] : transaction.writes_) {
       RecordWrite& write = writes.emplace_back();
       write.name = name;
+      write.priority = transaction.priority_;
       write.expected_version = transaction.reads_[name].version;
       if (text) {
         write.value = SealRecord(next_ ? *next_ : key_, name, *text);
@@ -154,6 +163,10 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
   }
   if (status.code() == StatusCode::kAlreadyExists) {
     return CommitResult::kRetry;
+  }
+  if (transaction.status().ok() && status.code() == StatusCode::kInvalidArgument) {
+    LogError("auth", "{}", status.message());
+    return CommitResult::kFull;
   }
   RecordProblem(status);
   return status.ok() ? CommitResult::kDone : CommitResult::kFailed;
@@ -241,7 +254,6 @@ Result<std::size_t> Vault::ResealWithNextKey() {
     }
     std::vector<RecordWrite> writes;
     for (const StoredRecord& record : page) {
-      last = record.name;
       if (PlainReader(record.value).Take<std::uint64_t>() == next_->id()) {
         continue;
       }
@@ -251,7 +263,12 @@ Result<std::size_t> Vault::ResealWithNextKey() {
                         .expected_version = record.version});
       Wipe(text);
     }
-    LOCKSTEP_RETURN_IF_ERROR(store_.Commit(writes));
+    const Status committed = writes.empty() ? Status::Ok() : store_.Commit(writes);
+    if (committed.code() == StatusCode::kAlreadyExists) {
+      continue;
+    }
+    LOCKSTEP_RETURN_IF_ERROR(committed);
+    last = page.back().name;
     count += writes.size();
   }
 }

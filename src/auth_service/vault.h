@@ -54,12 +54,21 @@ class Vault {
     // Writes a record whether or not it has been read.
     void Replace(const std::string& name, std::string text);
     void Delete(const std::string& name) { writes_[name] = std::nullopt; }
+    // Returns RecordStore::Timeline, or 0 if status() reports an error.
+    [[nodiscard]] std::uint64_t Timeline();
     // Deletes a record that List has returned, without reading it again.
     void DeleteListed(const std::string& name, std::uint64_t version);
     // Adds a line to the audit log; `members` are JSON members.
     void Log(std::string members) { lines_.push_back(std::move(members)); }
     // As Log, within kMaxRefusalsPerMinute. The line says how many were left out before it.
     void LogRefusal(std::string members);
+    // These decide how full the store may be (RecordPriority). A transaction that does both adds.
+    void MarkAsAddition() { priority_ = RecordPriority::kAddition; }
+    void MarkAsRevocation() {
+      if (priority_ != RecordPriority::kAddition) {
+        priority_ = RecordPriority::kRevocation;
+      }
+    }
 
     [[nodiscard]] const Status& status() const { return status_; }
     [[nodiscard]] std::int64_t NowMs() const { return vault_.clock_.WallNs() / 1'000'000; }
@@ -72,6 +81,7 @@ class Vault {
 
     Vault& vault_;
     Status status_;
+    RecordPriority priority_ = RecordPriority::kChange;
     struct FirstRead {
       std::uint64_t version = 0;
       std::optional<std::string> text;
@@ -83,7 +93,8 @@ class Vault {
   };
 
   // Runs `work`, which returns an AuthResult. Its writes are committed only if it succeeds; its
-  // audit lines always are. Returns the result of `work`, or kStoreFailed.
+  // audit lines always are. Returns the result of `work`, kConflict if the store is full, or
+  // kStoreFailed.
   template <class Work>
   auto Transact(const Work& work) -> decltype(work(std::declval<Transaction&>())) {
     for (;;) {
@@ -97,6 +108,8 @@ class Vault {
           return result;
         case CommitResult::kRetry:
           break;
+        case CommitResult::kFull:
+          return Refuse(AuthErrorKind::kConflict, "The user store is full.");
         case CommitResult::kFailed:
           return Refuse(AuthErrorKind::kStoreFailed);
       }
@@ -121,7 +134,7 @@ class Vault {
   [[nodiscard]] RecordStore& store() { return store_; }
 
   // Reseals with `next` every record that does not use it yet, and returns their number. Resumes
-  // where an earlier call stopped. No other process may write during the call.
+  // where an earlier call stopped.
   [[nodiscard]] Result<std::size_t> ResealWithNextKey();
 
   // How many damaged records ListChanged has found so far. Each was reported on stderr.
@@ -134,7 +147,7 @@ class Vault {
   [[nodiscard]] Result<std::vector<OpenedRecord>> ReadLog(std::uint64_t number, std::size_t limit);
 
  private:
-  enum class CommitResult : std::uint8_t { kDone, kRetry, kFailed };
+  enum class CommitResult : std::uint8_t { kDone, kRetry, kFull, kFailed };
 
   [[nodiscard]] CommitResult Commit(Transaction& transaction);
   void AddLines(Transaction& transaction);

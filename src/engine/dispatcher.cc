@@ -8,6 +8,7 @@
 #include "engine/commands/fast_reprice.h"
 #include "engine/commands/request_priority.h"
 #include "engine/emergency_halt.h"
+#include "engine/records/record_table.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -35,6 +36,15 @@ void RememberReprice(const Order& order, RequestOutcome& to) {
   to.reason = 0;
   to.order_status = status;
   to.cancel_reason = 0;
+}
+
+[[gnu::cold, gnu::noinline]] RejectReason CommitRecords(EngineState& state,
+                                                        std::span<const std::byte> command) {
+  if (!ServiceRecords::IsWellFormed(command)) {
+    return RejectReason::MALFORMED_COMMAND;
+  }
+  state.OpenRecords().Apply(command, state.clock.now_ns);
+  return RejectReason::NONE;
 }
 
 }  // namespace
@@ -381,6 +391,8 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
       return SetSymbolStatus(command);
     case sbe::SetSymbolRules::sbeTemplateId():
       return admin_.SetSymbolRules(command);
+    case sbe::CommitRecords::sbeTemplateId():
+      return CommitRecords(parts_.state, command);
     case sbe::CreateAccount::sbeTemplateId():
       return admin_.CreateAccount(command);
     case sbe::SetAccountStatus::sbeTemplateId():

@@ -157,6 +157,14 @@ std::vector<AccountId> MatchingEngine::Accounts() const {
   return accounts;
 }
 
+const ServiceRecords* MatchingEngine::records() const { return parts().state.records.get(); }
+
+ServiceRecords& MatchingEngine::OpenRecords() { return parts().state.OpenRecords(); }
+
+void MatchingEngine::TakeRecordsFrom(MatchingEngine& later) {
+  parts().state.records.swap(later.parts().state.records);
+}
+
 Status MatchingEngine::Audit() const {
   return Auditor(parts().state, parts().requests, parts().perpetuals).Audit();
 }

@@ -2,7 +2,7 @@
 // docs/matching.md describes its rules.
 //
 // Shape: memory is one mapping, sized from EngineLimits at construction. Later the engine allocates
-// only when the log sets larger pools or lists the first perpetual contract.
+// only when the log sets larger pools, lists the first perpetual contract or commits records.
 // Determinism: no clock, randomness, I/O, floating point, pointer order or unordered iteration. The
 // same entries give the same events, the same snapshot bytes and the same digest on every machine.
 // Threads: one at a time. WriteSnapshot may also run in a forked child, and PrefaultMemory on one
@@ -26,6 +26,7 @@
 namespace lockstep {
 
 class Dispatcher;
+class ServiceRecords;
 struct EngineParts;
 
 class MatchingEngine final : public StateMachine {
@@ -65,6 +66,12 @@ class MatchingEngine final : public StateMachine {
   [[nodiscard]] bool IsFunded(AccountId account) const;
   // The accounts that have a row, in order of creation.
   [[nodiscard]] std::vector<AccountId> Accounts() const;
+
+  // The services' records; null if the log has never had any.
+  [[nodiscard]] const ServiceRecords* records() const;
+  // These two change the state outside the log, so only the builder of a seed may call them.
+  [[nodiscard]] ServiceRecords& OpenRecords();
+  void TakeRecordsFrom(MatchingEngine& later);
 
   // Prefaults part of the memory that the next million commands need. Returns false once all of
   // that memory is committed.

@@ -58,6 +58,7 @@ SeedBuilder::SeedBuilder(const EngineLimits& limits)
 SeedBuilder::~SeedBuilder() = default;
 
 StateMachine& SeedBuilder::state() { return exchange_->driver; }
+MatchingEngine& SeedBuilder::engine() { return exchange_->engine; }
 
 Status SeedBuilder::Open(const std::string& history_directory) {
   HistoryOptions options;
@@ -118,7 +119,8 @@ Status SeedBuilder::WriteState(std::int64_t position, const std::string& directo
 }
 
 Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
-                                       const EngineLimits& limits, const std::string& directory) {
+                                       const EngineLimits& limits, const std::string& directory,
+                                       const std::function<Status(MatchingEngine&)>& add_records) {
   std::error_code ignored;
   if (!std::filesystem::exists(data_part::kJournal.In(data_directory), ignored)) {
     return Error(StatusCode::kNotFound, data_directory + ": there is no log of an exchange");
@@ -131,6 +133,7 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
   SeedBuilder builder(limits);
   LOCKSTEP_RETURN_IF_ERROR(builder.Open(data_part::kHistory.In(data_directory)));
   LOCKSTEP_RETURN_IF_ERROR(log->Recover(builder.state()));
+  LOCKSTEP_RETURN_IF_ERROR(add_records ? add_records(builder.engine()) : Status::Ok());
   LOCKSTEP_ASSIGN_OR_RETURN(auto seed,
                             builder.Finish(log->applied_position(), TimelineCause::kNone,
                                            "the exchange in " + data_directory, directory));

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -18,6 +19,8 @@
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {
+
+class MatchingEngine;
 
 struct BuiltSeed {
   BackupManifest manifest;  // not written yet
@@ -38,6 +41,7 @@ class SeedBuilder {
 
   // Valid until Finish.
   [[nodiscard]] StateMachine& state();
+  [[nodiscard]] MatchingEngine& engine();
 
   // Writes the seed into `directory`, which must exist. The new log will begin at `position`,
   // which must not be before the last entry. After an error, discard the directory.
@@ -59,9 +63,10 @@ class SeedBuilder {
 
 // Continues a stopped standalone exchange. Recovers its log as a start does, so nothing is lost even
 // after a kill. kNotFound: there is no log. kAlreadyExists: the exchange is running.
-[[nodiscard]] Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
-                                                     const EngineLimits& limits,
-                                                     const std::string& directory);
+// `add_records` may change the recovered engine.
+[[nodiscard]] Result<BackupManifest> SeedFromJournal(
+    const std::string& data_directory, const EngineLimits& limits, const std::string& directory,
+    const std::function<Status(MatchingEngine&)>& add_records = nullptr);
 
 // Goes back to `position` of the log in `source`, a backup or a stopped node's data, and guards the
 // seed. Completes the history in `source`.

@@ -36,6 +36,17 @@ Status ExchangeProcess::StartGateways(const WebServerOptions& web_options) {
   AttachRole();
   std::vector<WebRoute> routes;
   LOCKSTEP_RETURN_IF_ERROR(role_->AddServices(metrics_, routes));
+  const auto leads = [this] {
+    return phase_ != NodePhase::kStopping && leadership_.HoldsLease(clock_.MonotonicNs());
+  };
+  keys_->SetOwnNode(records_.Open(config_,
+                                  {.clock = clock_,
+                                   .loop = first_trading_loop(),
+                                   .commands = commands_,
+                                   .queries = queries_,
+                                   .metrics = metrics_,
+                                   .leads = leads},
+                                  routes));
   StartFixGateway();
   MakeStreamSessions();
   AddGatewayMetrics();

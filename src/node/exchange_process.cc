@@ -180,6 +180,9 @@ void ExchangeProcess::HandleQuery(std::span<const std::byte> query) {
   if (shares_.ServeFundsCheck(query, [this](AccountId id) { return engine_.IsFunded(id); })) {
     return;
   }
+  if (records_.Serve(query, engine_)) {
+    return;
+  }
   if (query.size() == kAccountsQueryBytes) {
     keys_->ReserveExisting(engine_.Accounts());
     return;
@@ -291,6 +294,7 @@ bool ExchangeProcess::Stop() {
   role_->BeginStop();
   AnnounceDeparture();
   const bool drained = !was_serving || DrainGateways();
+  keys_->SetOwnNode(nullptr);
   sequencer_thread_.Stop();
   const auto are_held = [this] { return binance_->cluster_counters().held_now.load() != 0; };
   role_->Stop({.web = web_.get(), .were_served = was_serving, .are_held = are_held});

@@ -58,6 +58,7 @@
 #include "node/services/internal_access.h"
 #include "node/services/node_fix.h"
 #include "node/services/node_keys.h"
+#include "node/services/node_records.h"
 #include "node/services/node_udp_feed.h"
 #include "node/services/web_page.h"
 #include "sequencer/aeron/ingress_gate.h"
@@ -196,6 +197,7 @@ class ExchangeProcess {
   std::unique_ptr<HttpHandler> traced_rest_;
   std::unique_ptr<AdminGateway> admin_;
   std::unique_ptr<RevocationHandler> revocations_;
+  NodeRecords records_;
   std::unique_ptr<VisitorRoutes> visitor_routes_;
   const std::unique_ptr<NodeRole> role_;  // uses the members above
   const std::unique_ptr<PageHandler> page_;

@@ -8,6 +8,7 @@
 
 #include "base/logging.h"
 #include "base/os/data_directory.h"
+#include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/config/host_port.h"
 #include "node/config/member_addresses.h"
@@ -15,7 +16,6 @@
 #include "node/market_seed_loader.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/history_repair.h"
-#include "node/recovery/node_heal.h"
 #include "node/recovery/skip_setting.h"
 #include "node/services/service_setup.h"
 

@@ -1,5 +1,5 @@
 // Stores a service's records: names, bytes and versions, with atomic commits. SqliteStore is for
-// one machine, EtcdStore for several.
+// one machine, LogStore and EtcdStore for several. Names are ASCII, and sort before `~`.
 //
 // Versions: each commit has a higher version than the previous one. A record's version is above the
 // previous commit's version and no higher than its own commit's. A client that knows a version can
@@ -7,6 +7,7 @@
 // Threads: any; requests are serialized.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include "base/status.h"
+#include "engine/records/record_terms.h"  // IWYU pragma: export
 
 namespace lockstep {
 
@@ -28,15 +30,7 @@ struct RecordWrite {
   std::string name = {};
   std::optional<std::vector<std::byte>> value = {};  // nullopt deletes the record
   std::uint64_t expected_version = 0;  // the version that was read; 0: the record must not exist
-};
-
-// A point in the store's history. After a restore from backup, different commits reach the same
-// version again. The random commit id distinguishes them.
-struct StorePoint {
-  std::uint64_t version = 0;
-  std::uint64_t commit = 0;
-
-  friend bool operator==(const StorePoint&, const StorePoint&) = default;
+  RecordPriority priority = RecordPriority::kChange;  // the first write's counts for the commit
 };
 
 struct ChangedRecords {
@@ -70,10 +64,17 @@ class RecordStore {
   [[nodiscard]] virtual Result<bool> WasAt(const StorePoint& point) = 0;
   // Whether WasAt can no longer check a point with this version.
   [[nodiscard]] virtual Result<bool> HasForgotten(std::uint64_t version) = 0;
+  // Changes whenever the log that holds the store may have lost commits. 0: it never has, or the
+  // store is not in a log.
+  [[nodiscard]] virtual Result<std::uint64_t> Timeline() { return 0; }
+  // How often a service may look for the commits of other processes.
+  [[nodiscard]] virtual std::chrono::milliseconds PollInterval() const {
+    return std::chrono::milliseconds(20);
+  }
 
   // The writes are durable when this returns. kAlreadyExists: a record does not have the expected
-  // version, and nothing was written. After any other error, the writes may or may not have
-  // happened.
+  // version, and nothing was written. kInvalidArgument: the store is full. After any other error,
+  // the writes may or may not have happened.
   [[nodiscard]] virtual Status Commit(std::span<const RecordWrite> writes) = 0;
 };
 

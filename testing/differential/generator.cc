@@ -801,9 +801,10 @@ Message Generator::Garbage(Message command) {
   }
   if (command.size() >= kMessageHeaderBytes) {
     const std::uint16_t template_id = ReadMessageHeader(command).template_id;
-    if (FamilyOf(template_id) == CommandFamily::kMigration ||
+    if (template_id == sbe::CommitRecords::sbeTemplateId() ||
+        FamilyOf(template_id) == CommandFamily::kMigration ||
         FamilyOf(template_id) == CommandFamily::kContract) {
-      command[2] = std::byte{0};  // this run covers neither migrations nor contracts
+      command[2] = std::byte{0};  // this run covers no records, migrations or contracts
     }
   }
   return command;

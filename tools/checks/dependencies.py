@@ -28,7 +28,7 @@ LIBRARIES = {
     "sequencer/members": "protocol client",
     "auth/feed": "net protocol auth client",
     "etcd": "net protocol auth client",
-    "store": "etcd",
+    "store": "net protocol engine auth client etcd",
     "routing": "net protocol client",
     "client_sdk": "net protocol client routing",
     "gateway": "protocol auth",
@@ -72,7 +72,7 @@ LAYERS = {
     "base": ". os logger threads",
     "net": "tls . client",
     "protocol": ". text",
-    "engine": "config memory book accounts|custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
+    "engine": "config memory book accounts|custody|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
               "migration snapshot .",
     "sequencer": ". skip",
     "sequencer/aeron": "jvm election|recording .",

@@ -20,6 +20,7 @@
 #include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/progress_bar.h"
+#include "auth_service/auth_service.h"
 #include "backup/backup_client.h"
 #include "backup/backup_manifest.h"
 #include "backup/restore.h"
@@ -30,11 +31,17 @@
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
 #include "base/status.h"
+#include "engine/matching_engine.h"
+#include "engine/records/record_table.h"
+#include "engine/records/record_terms.h"
 #include "log_replay/seed_builder.h"
 #include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
 #include "node/recovery/rollback.h"
+#include "protocol/rules.h"
 #include "sequencer/directory_lock.h"
+#include "store/sqlite_store.h"
+#include "store/store_move.h"
 
 namespace lockstep {
 namespace {
@@ -159,6 +166,25 @@ Status ReturnFilesToExchange(const std::string& data_directory, const std::strin
   return ChownTreeToOwner(data_directory);
 }
 
+// Copies the file of the exchange's embedded Auth service into the seed's state.
+Status CarryAuthRecords(const std::string& data_directory, MatchingEngine& engine) {
+  const std::string directory = data_part::kAuth.In(data_directory);
+  const std::string path = directory + "/" + StorePlaceOf(AuthPlace{.directory = directory}).file;
+  if (std::error_code error; !fs::exists(path, error) && !error) {
+    return Status::Ok();
+  }
+  if (engine.Rules().number < kRulesOfRecords) {
+    return {StatusCode::kInvalidArgument,
+            "the Auth service's records need rules 9: activate them on the exchange first"};
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, SqliteStore::Open(path));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto count,
+                            CopyIntoTable(*file, engine.OpenRecords().Of(RecordService::kAuth)));
+  fmt::print("the seed has {} records of the Auth service; copy {} to each of its hosts\n", count,
+             data_part::kMasterKey.In(directory));
+  return Status::Ok();
+}
+
 int Seed(const BackupArguments& arguments) {
   ExchangeConfig config;
   if (!arguments.config.empty()) {
@@ -170,7 +196,11 @@ int Seed(const BackupArguments& arguments) {
     return FailCommand("cluster", status);
   }
   return CreateBackup(arguments.directory, [&](const std::string& directory) {
-    auto seed = SeedFromJournal(arguments.journal, config.engine, directory);
+    auto seed =
+        SeedFromJournal(arguments.journal, config.engine, directory, [&](MatchingEngine& engine) {
+          return config.auth.store_is_in_log ? CarryAuthRecords(arguments.journal, engine)
+                                             : Status::Ok();
+        });
     if (seed || seed.error().code() != StatusCode::kNotFound) {
       if (Status returned = ReturnFilesToExchange(arguments.journal, directory);
           seed && !returned.ok()) {
@@ -317,7 +347,8 @@ void AddBackupCommands(CLI::App& cluster, const std::shared_ptr<ClusterArguments
   seed.add_option("--from-journal", seed_arguments->journal,
                   "Data directory of `lockstep exchange`, which must not be running")
       ->required();
-  seed.add_option("--config", seed_arguments->config, "Settings of a node, for [engine]");
+  seed.add_option("--config", seed_arguments->config,
+                  "Settings of a node, for [engine] and [auth]");
   seed.add_option("DIR", seed_arguments->directory, "New directory, or an empty one")->required();
 }
 

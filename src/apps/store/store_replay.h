@@ -27,6 +27,9 @@ struct ReplayedStore {
   BuiltSeed seed{};
 };
 
+// From where a seed takes the services' records. Those of an earlier moment would revive keys.
+enum class RecordsFrom : std::uint8_t { kMoment, kEndOfBackup };
+
 // Returns `moment` with the position at which a replay must stop. kInvalidArgument: the moment is
 // after the end of the backup.
 [[nodiscard]] Result<LogMoment> LocateInStore(const StoreReplaySource& source, LogMoment moment);
@@ -37,6 +40,6 @@ struct ReplayedStore {
 // digest that differs.
 [[nodiscard]] Result<ReplayedStore> ReplayStore(const StoreReplaySource& source,
                                                 const StoredBase& base, const LogMoment& moment,
-                                                const std::string& work);
+                                                const std::string& work, RecordsFrom records);
 
 }  // namespace lockstep

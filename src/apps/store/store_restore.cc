@@ -84,7 +84,7 @@ Result<ReplayedStore> ReplayNewestBase(const StoreReplaySource& source, const Lo
     if (base->position > moment.position || catalog.Reach(base->snapshot) < moment.position) {
       continue;
     }
-    auto replayed = ReplayStore(source, *base, moment, work);
+    auto replayed = ReplayStore(source, *base, moment, work, RecordsFrom::kEndOfBackup);
     if (replayed) {
       PrintReplayedStore(*base, *replayed);
     }
@@ -124,7 +124,8 @@ Status VerifyStoreIn(const StoreReplaySource& source, std::size_t first, const s
       report(StoredBaseText(base) + " lacks its log");
       continue;
     }
-    const auto replayed = ReplayStore(source, base, {.position = until}, work);
+    const auto replayed =
+        ReplayStore(source, base, {.position = until}, work, RecordsFrom::kMoment);
     if (replayed) {
       PrintReplayedStore(base, *replayed);
       compared += replayed->equal_digests.count;

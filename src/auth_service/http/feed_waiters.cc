@@ -1,7 +1,6 @@
 #include "auth_service/http/feed_waiters.h"
 
 #include <algorithm>
-#include <chrono>
 #include <span>
 #include <string>
 #include <utility>
@@ -15,7 +14,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::chrono::milliseconds kDueCheckInterval{20};
 // Well below the transport's response timeout.
 constexpr std::uint32_t kMaxWaitMs = 10'000;
 constexpr std::string_view kParameter = "question=";
@@ -113,7 +111,7 @@ void FeedWaiters::Run() {
     if (waiters.empty()) {
       wake_.wait(lock, is_due);
     } else {
-      wake_.wait_for(lock, kDueCheckInterval, is_due);
+      wake_.wait_for(lock, feed_.PollInterval(), is_due);
     }
     std::ranges::move(arrived_, std::back_inserter(waiters));
     arrived_.clear();

@@ -11,7 +11,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kNewestVersion = 9;
+constexpr std::uint32_t kNewestVersion = 10;
 constexpr std::size_t kFirstHeaderBytes = offsetof(SnapshotHeader, sizes);
 static_assert(kFirstHeaderBytes == 88);
 constexpr std::size_t HeaderBytes(std::uint32_t version) {
@@ -23,11 +23,12 @@ constexpr std::size_t HeaderBytes(std::uint32_t version) {
          : version == 6 ? offsetof(SnapshotHeader, last_list_id)
          : version == 7 ? offsetof(SnapshotHeader, auctions)
          : version == 8 ? offsetof(SnapshotHeader, fee_asset)
+         : version == 9 ? offsetof(SnapshotHeader, has_records)
                         : sizeof(SnapshotHeader);
 }
 static_assert(HeaderBytes(2) == 120 && HeaderBytes(3) == 128 && HeaderBytes(4) == 144 &&
               HeaderBytes(5) == 152 && HeaderBytes(6) == 160 && HeaderBytes(7) == 176 &&
-              HeaderBytes(8) == 184);
+              HeaderBytes(8) == 184 && HeaderBytes(9) == 208);
 
 }  // namespace
 

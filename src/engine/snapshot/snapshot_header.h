@@ -22,6 +22,7 @@ namespace lockstep {
 //   9  There have been fee tiers, an account has a profile, a symbol has limits, an open order is
 //      pegged, a perpetual contract exists, there has been a durable session, an account has an
 //      owner, or work is pending or suspended.
+//  10  A service has kept records in the log, or there is a timeline table.
 struct SnapshotHeader {
   static constexpr std::uint64_t kMagic = 0x3145'4e49'474e'454cULL;  // "LENGINE1", little-endian
 
@@ -72,11 +73,14 @@ struct SnapshotHeader {
   std::uint32_t contracts;         // perpetual contracts
   // Since rules 8: 0, or the pool of accounts that the session table needs, at least 1.
   std::uint32_t session_accounts;
+  // ---- since version 10 ----
+  std::uint32_t has_records;   // 0 or 1
+  std::uint32_t has_timeline;  // 0 or 1
 
   // Pool sizes that can hold the state and whatever the rest of the log may add.
   [[nodiscard]] PoolSizes NeededSizes() const;
 };
-static_assert(sizeof(SnapshotHeader) == 208);
+static_assert(sizeof(SnapshotHeader) == 216);
 
 // Writes only the fields that the header's version has.
 [[nodiscard]] bool WriteSnapshotHeader(SnapshotWriter& writer, const SnapshotHeader& header);

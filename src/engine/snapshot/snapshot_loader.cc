@@ -7,6 +7,7 @@
 
 #include "base/power_of_ten.h"
 #include "engine/migration/handover.h"
+#include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"
@@ -324,6 +325,10 @@ Status LoadSessions(const Loading& in) {
              : in.state.OpenSessions().Read(in.reader, in.header.session_accounts);
 }
 
+Status LoadServiceRecords(const Loading& in) {
+  return in.header.has_records == 0 ? Status::Ok() : in.state.OpenRecords().Read(in.reader);
+}
+
 Status LoadOwners(const Loading& in) {
   using Record = std::array<std::uint32_t, 2>;
   return ReadEach<Record>(in.reader, in.header.sub_accounts, [&](const Record& record) {
@@ -384,16 +389,16 @@ Status VerifyDigest(const Loading& in) {
 }
 
 // In the order of the file.
-constexpr std::array kSteps = {LoadAssets,         LoadSymbols,       LoadAccounts,
-                               LoadPairs,          LoadSources,       LoadBalances,
-                               LoadRestingOrders,  LoadRequests,      LoadSequencedRequests,
-                               LoadTransfers,      LoadMigrations,    LoadWaitingOrders,
-                               LoadExtendedOrders, LoadLists,         LoadAuctions,
-                               LoadCountdowns,     LoadFeeTiers,      LoadProfiles,
-                               LinkOwners,         LoadLimits,        LoadContracts,
-                               LoadSolvency,       LoadCustody,       LoadSessions,
-                               LoadOwners,         CountPayments,     LoadPendingWork,
-                               VerifyDigest,       CountExportedLocks};
+constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
+                               LoadPairs,          LoadSources,    LoadBalances,
+                               LoadRestingOrders,  LoadRequests,   LoadSequencedRequests,
+                               LoadTransfers,      LoadMigrations, LoadWaitingOrders,
+                               LoadExtendedOrders, LoadLists,      LoadAuctions,
+                               LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
+                               LinkOwners,         LoadLimits,     LoadContracts,
+                               LoadSolvency,       LoadCustody,    LoadSessions,
+                               LoadOwners,         CountPayments,  LoadPendingWork,
+                               LoadServiceRecords, VerifyDigest,   CountExportedLocks};
 
 }  // namespace
 

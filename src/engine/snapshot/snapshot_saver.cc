@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"
@@ -230,7 +231,8 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          (state_.custody == nullptr || state_.custody->Write(writer)) &&
          (state_.sessions == nullptr || state_.sessions->Write(writer)) &&
          (header.sub_accounts == 0 || SaveOwners(state_, writer)) &&
-         (header.has_pending_work == 0 || state_.pending->Write(writer));
+         (header.has_pending_work == 0 || state_.pending->Write(writer)) &&
+         (state_.records == nullptr || state_.records->Write(writer));
 }
 
 SnapshotHeader SnapshotSaver::MakeHeader() const {
@@ -281,12 +283,16 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
   header.sub_accounts = state_.customers.count();
   header.has_pending_work = state_.HasPendingWork() ? 1 : 0;
   header.suspended_work = static_cast<std::uint16_t>(state_.suspended);
+  header.has_records = state_.records == nullptr ? 0 : 1;
   header.version = ChooseVersion(header);
   return header;
 }
 
 // snapshot_header.h says what each version adds.
 std::uint32_t SnapshotSaver::ChooseVersion(const SnapshotHeader& header) const {
+  if ((header.has_records | header.has_timeline) != 0) {
+    return 10;
+  }
   const AttributeTable::Totals& totals = state_.orders.attributes.totals();
   if ((header.fee_asset | header.account_profiles | header.symbol_limits | totals.pegged |
        header.contracts | header.session_accounts | header.sub_accounts | header.has_pending_work |

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/records/record_table.h"
+
 namespace lockstep {
 
 std::size_t EngineState::ArenaBytes(const EngineLimits& engine_limits) {
@@ -35,6 +37,8 @@ EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
       limits_(engine_limits),
       sizes_(InitialSizes(engine_limits)) {}
 
+EngineState::~EngineState() = default;
+
 void EngineState::Reset() {
   clock = {};
   suspended = SuspendedWork::kNone;
@@ -50,6 +54,7 @@ void EngineState::Reset() {
   countdowns.Reset();
   profiles.Reset();
   customers.Reset();
+  records.reset();
   custody.reset();
   sessions.reset();
   pending.reset();
@@ -140,6 +145,13 @@ CustodyTables& EngineState::OpenCustody() {
   return *custody;
 }
 
+ServiceRecords& EngineState::OpenRecords() {
+  if (records == nullptr) {
+    records = std::make_unique<ServiceRecords>();
+  }
+  return *records;
+}
+
 SessionTable& EngineState::OpenSessions() {
   if (sessions == nullptr) {
     sessions = std::make_unique<SessionTable>(limits_);
@@ -160,6 +172,7 @@ std::uint64_t EngineState::Digest() const {
          symbols.digest() + orders.digest() + ledger.digest() + sources.digest() +
          applied_numbers.digest() + transfers.digest() + migrations.digest() + countdowns.digest() +
          profiles.digest() + (custody == nullptr ? 0 : custody->Digest()) +
+         (records == nullptr ? 0 : records->Digest()) +
          (sessions == nullptr ? 0 : sessions->Digest()) + customers.digest() +
          (HasPendingWork() ? pending->Digest() : 0) +
          (suspended == SuspendedWork::kNone ? 0 : Mix(std::to_underlying(suspended), 24));

@@ -42,6 +42,8 @@
 
 namespace lockstep {
 
+class ServiceRecords;
+
 // Engine time, which comes from the log alone.
 struct EngineClock {
   std::int64_t now_ns = 0;
@@ -75,6 +77,7 @@ class EngineState {
   static std::size_t ArenaBytes(const EngineLimits& engine_limits);
   // `arena` must outlive the state.
   EngineState(Arena& arena, const EngineLimits& engine_limits);
+  ~EngineState();
   EngineState(const EngineState&) = delete;
   EngineState& operator=(const EngineState&) = delete;
   // Empties all tables. Requires that the arena has been cleared.
@@ -158,6 +161,7 @@ class EngineState {
   }
 
   // These create their tables, unless they exist.
+  ServiceRecords& OpenRecords();
   CustodyTables& OpenCustody();
   SessionTable& OpenSessions();
   PendingWork& OpenPendingWork();
@@ -214,6 +218,7 @@ class EngineState {
   DeadlineHeap countdowns;  // of CancelAllAfter, by CountdownSlot
   AccountProfileTable profiles;
   CustomerTable customers;
+  std::unique_ptr<ServiceRecords> records;       // null before OpenRecords
   std::unique_ptr<CustodyTables> custody;        // null before OpenCustody
   std::unique_ptr<SessionTable> sessions;        // null before OpenSessions
   std::unique_ptr<PendingWork> pending;          // null before OpenPendingWork

@@ -194,6 +194,12 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"auth", "service", setting::Text(config.auth.service)},
       {"auth", "secret", setting::Text(config.auth.secret)},
       {"auth", "registration", setting::Registration(config.auth.registration_is_open)},
+      {"auth", "store", setting::Store(config.auth.store_is_in_log)},
+      {"auth", "store_mib",
+       setting::Number(1, 65'536,
+                       [&config](std::int64_t value) {
+                         config.auth.store_mib = static_cast<std::uint32_t>(value);
+                       })},
       {"auth", "max_age_seconds", scaled(config.auth.max_age_ns, kNsPerSecond, 1'000'000)},
       {"coordinator", "service", setting::Text(config.coordinator.service)},
       {"coordinator", "cluster", setting::Text(config.coordinator.cluster)},
@@ -417,11 +423,13 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
 }
 
 Status CheckAuthPlacement(const ExchangeConfig& config) {
-  if (config.auth.service == AuthConfig::kEmbedded && config.members.size() > 1) {
+  if (config.auth.service == AuthConfig::kEmbedded && !config.auth.store_is_in_log &&
+      config.members.size() > 1) {
     return {StatusCode::kInvalidArgument,
             "a cluster of several members cannot embed the Auth service, because each node would "
             "give the same account ids to other users. Run `lockstep auth --data DATA/auth serve` "
-            "on the existing users, and name it in [auth] service (docs/backup.md)"};
+            "on the existing users, and name it in [auth] service; or set [auth] store = "
+            "\"log\" (docs/backup.md)"};
   }
   return Status::Ok();
 }

@@ -54,6 +54,8 @@ struct AuthConfig {
   std::string secret;  // the file that the service and the gateways share
   // Applies to the embedded service. If false, only operators can create users.
   bool registration_is_open = true;
+  bool store_is_in_log = false;   // the embedded service's; otherwise it is a file
+  std::uint32_t store_mib = 256;  // the limit for each service's records in the log
   // If the service is unreachable for this long, its keys are rejected.
   std::int64_t max_age_ns = 24 * std::int64_t{3'600'000'000'000};
 };

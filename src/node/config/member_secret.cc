@@ -13,14 +13,16 @@ namespace lockstep {
 namespace {
 
 Result<std::string> DeriveMemberSecret(const ExchangeConfig& config, std::string_view purpose) {
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto key,
-      MasterKey::Load(config.auth.secret.empty() ? data_part::kMasterKey.In(config.KeyDirectory())
-                                                 : config.auth.secret));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto key, MasterKey::Load(MemberSecretFile(config)));
   return HexEncode(HmacSha256Key(key.bytes()).Sign({AsBytes(purpose)}));
 }
 
 }  // namespace
+
+std::string MemberSecretFile(const ExchangeConfig& config) {
+  return config.auth.secret.empty() ? data_part::kMasterKey.In(config.KeyDirectory())
+                                    : config.auth.secret;
+}
 
 Result<std::string> MemberSecret(const ExchangeConfig& config) {
   return DeriveMemberSecret(config, "lockstep members of a cluster 1");

@@ -12,6 +12,8 @@
 
 namespace lockstep {
 
+[[nodiscard]] std::string MemberSecretFile(const ExchangeConfig& config);
+
 // Returns 64 hexadecimal digits, or the errors of MasterKey::Load.
 [[nodiscard]] Result<std::string> MemberSecret(const ExchangeConfig& config);
 

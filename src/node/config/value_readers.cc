@@ -142,6 +142,14 @@ ValueReader Registration(bool& is_open) {
   };
 }
 
+ValueReader Store(bool& is_in_log) {
+  return [&is_in_log](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::string>().value_or("");
+    is_in_log = value == "log";
+    return is_in_log || value == "file" ? "" : "\"file\" or \"log\"";
+  };
+}
+
 ValueReader Proxies(TrustedProxies& proxies) {
   return [&proxies](const toml::node& node) -> std::string {
     auto parsed = TrustedProxies::Parse(node.value_exact<std::string>().value_or("a list"));

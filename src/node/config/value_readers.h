@@ -8,11 +8,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include <optional>
 
 #include "base/status.h"
 #include "node/config/exchange_config.h"
@@ -33,6 +33,7 @@ using ValueReader = std::function<std::string(const toml::node&)>;
 [[nodiscard]] ValueReader Flag(std::optional<bool>& flag);
 [[nodiscard]] ValueReader Sync(SyncPolicy& policy);
 [[nodiscard]] ValueReader Registration(bool& is_open);
+[[nodiscard]] ValueReader Store(bool& is_in_log);
 [[nodiscard]] ValueReader Proxies(TrustedProxies& proxies);
 [[nodiscard]] ValueReader Members(std::vector<ClusterMember>& members);
 [[nodiscard]] ValueReader Cores(AeronCores& cores);

@@ -14,6 +14,7 @@
 #include "base/os/shell_command.h"
 #include "base/os/smooth_clock.h"
 #include "base/program_version.h"
+#include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/config/network_path.h"

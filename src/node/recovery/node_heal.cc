@@ -18,6 +18,7 @@
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
+#include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/recovery/heal_page.h"
@@ -185,13 +186,6 @@ Status HealIfDue(const ExchangeConfig& config) {
 }
 
 }  // namespace
-
-bool IsStopSignalPending() {
-  sigset_t pending;
-  sigemptyset(&pending);
-  sigpending(&pending);
-  return sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1;
-}
 
 Status FinishReseed(const std::string& data_directory) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock,

@@ -38,7 +38,4 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
 // AeronOptionsOf, plus the hooks that heal or restart the node.
 [[nodiscard]] AeronOptions HealingAeronOptions(const ExchangeConfig& config, const Clock& clock);
 
-// Whether SIGTERM or SIGINT is pending. The process blocks these signals and handles them later.
-[[nodiscard]] bool IsStopSignalPending();
-
 }  // namespace lockstep

@@ -2,14 +2,47 @@
 
 #include <algorithm>
 #include <iterator>
+#include <thread>
 #include <utility>
 
+#include "base/logging.h"
 #include "base/os/data_directory.h"
+#include "base/threads/pending_stop.h"
 #include "node/config/host_port.h"
 #include "node/metrics/web_metrics.h"
 #include "store/open_store.h"
 
 namespace lockstep {
+namespace {
+
+Status AwaitHomeCluster(RecordStore& store) {
+  for (bool is_first = true;; is_first = false) {
+    const auto last = store.Last();
+    if (last || last.error().code() != StatusCode::kUnavailable || IsStopSignalPending()) {
+      return last ? Status::Ok() : last.error();
+    }
+    if (is_first) {
+      LogWarning("coordinator", "waiting for the store: {}", last.error().message());
+    }
+    std::this_thread::sleep_for(store.PollInterval());
+  }
+}
+
+}  // namespace
+
+StoreLocation StorePlaceOf(const CoordinatorServerConfig& config) {
+  StoreLocation place{.directory = config.data_directory,
+                      .file = data_part::kCoordinatorStore.name,
+                      .etcd = config.etcd,
+                      .log = config.log,
+                      .later_file = "audit.log",  // all versions create it after the store
+                      .begin_anew = config.begin_anew,
+                      .sign_of_use = "partition-map"};
+  if (place.log.secret_file.empty()) {
+    place.log.secret_file = config.auth.secret;
+  }
+  return place;
+}
 
 Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::Start(
     const CoordinatorServerConfig& config) {
@@ -29,13 +62,9 @@ Status CoordinatorServer::Run() {
   for_keys.requires_signed_routes = config_.requires_signed_routes;
   LOCKSTEP_ASSIGN_OR_RETURN(keys_, NodeKeys::Open(for_keys));
   access_.emplace(config_.http.internal_addresses, keys_->store(), clock_);
-  // All versions create the audit log after the store.
-  const StoreLocation place{.directory = config_.data_directory,
-                            .file = data_part::kCoordinatorStore.name,
-                            .etcd = config_.etcd,
-                            .later_file = "audit.log",
-                            .begin_anew = config_.begin_anew};
+  const StoreLocation place = StorePlaceOf(config_);
   LOCKSTEP_ASSIGN_OR_RETURN(store_, OpenRecordStore(place, clock_));
+  LOCKSTEP_RETURN_IF_ERROR(place.log.IsUsed() ? AwaitHomeCluster(*store_) : Status::Ok());
   LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
   LOCKSTEP_ASSIGN_OR_RETURN(
       audit_, AuditLog::Open(data_part::kAuditLog.In(config_.data_directory), clock_));

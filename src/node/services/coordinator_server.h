@@ -20,13 +20,16 @@
 #include "node/services/service_setup.h"
 #include "node/services/web_page.h"
 #include "store/etcd_store.h"
+#include "store/log_store.h"
+#include "store/open_store.h"
 #include "store/record_store.h"
 
 namespace lockstep {
 
 struct CoordinatorServerConfig {
   std::string data_directory = "coordinator";
-  EtcdLocation etcd = {.prefix = "lockstep/coordinator/"};  // stores the map, if configured
+  EtcdLocation etcd = {.prefix = "lockstep/coordinator/"};     // stores the map, if configured
+  LogLocation log = {.service = RecordService::kCoordinator};  // likewise
   HttpPortOptions http = {.address = "127.0.0.1:8060"};
   std::string key_directory;  // holds the operators' keys; empty: the data directory
   AuthConfig auth;            // additional keys from the Auth service
@@ -34,9 +37,12 @@ struct CoordinatorServerConfig {
   bool begin_anew = false;  // whether an empty map may replace one that was lost
 };
 
+[[nodiscard]] StoreLocation StorePlaceOf(const CoordinatorServerConfig& config);
+
 class CoordinatorServer {
  public:
   // Returns a component's error, or kAlreadyExists if another process uses the directory.
+  // Waits until a store in the log has a leader, or a stop signal is pending.
   [[nodiscard]] static Result<std::unique_ptr<CoordinatorServer>> Start(
       const CoordinatorServerConfig& config);
   ~CoordinatorServer();

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
+#include <cstdlib>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -18,6 +19,8 @@
 #include "base/time_units.h"
 #include "client/command_builder.h"
 #include "lockstep_sbe/CommandHeader.h"
+#include "node/config/member_addresses.h"
+#include "node/config/member_secret.h"
 #include "node/services/service_setup.h"
 #include "protocol/entry.h"
 #include "protocol/registered_accounts.h"
@@ -94,6 +97,35 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
   return keys;
 }
 
+void NodeKeys::SetOwnNode(RecordLink link) {
+  const std::lock_guard lock(own_node_mutex_);
+  own_node_ = std::move(link);
+}
+
+Result<LogLocation> NodeKeys::LocateLog(const ExchangeConfig& config) {
+  LogLocation log{.secret_file = MemberSecretFile(config)};
+  for (const ClusterMember& member : config.members) {
+    if (config.is_standby || member.id != config.member) {
+      log.nodes.push_back(PeerAddressOf(member));
+    }
+  }
+  if (!log.nodes.empty() && std::getenv("LOCKSTEP_MASTER_KEY") == nullptr) {
+    const auto key =
+        MasterKey::Load(data_part::kMasterKey.In(data_part::kAuth.In(config.data_directory)));
+    if (!key) {
+      return Error(StatusCode::kInvalidArgument,
+                   "every node needs the Auth service's master key (docs/auth.md): " +
+                       key.error().message());
+    }
+  }
+  log.own_node = [this](const std::string& request, std::int64_t timeout_ms) {
+    const std::lock_guard lock(own_node_mutex_);
+    return own_node_ ? own_node_(request, timeout_ms)
+                     : Error(StatusCode::kIoError, "it is starting or stopping");
+  };
+  return log;
+}
+
 Status NodeKeys::OpenService(const ExchangeConfig& config) {
   if (!config.auth.secret.empty()) {
     LOCKSTEP_ASSIGN_OR_RETURN(feed_secret_, MasterKey::Load(config.auth.secret));
@@ -114,9 +146,11 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
   settings.registration_is_open = config.auth.registration_is_open;
   settings.attempts.changes_per_hour = config.customers.auth_changes_per_hour;
   settings.disk_reserve_mib = config.customers.disk_reserve_mib;
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      service_, AuthService::Open({.directory = directory, .begin_anew = config.begin_anew},
-                                  settings, clock_));
+  AuthPlace place{.directory = directory, .begin_anew = config.begin_anew};
+  if (config.auth.store_is_in_log) {
+    LOCKSTEP_ASSIGN_OR_RETURN(place.log, LocateLog(config));
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(service_, AuthService::Open(place, settings, clock_));
   return Status::Ok();
 }
 
@@ -182,7 +216,8 @@ void NodeKeys::ReserveExisting(const std::vector<AccountId>& accounts) {
 
 void NodeKeys::AwaitReservations() const {
   const std::int64_t end_ns = clock_.MonotonicNs() + kFirstContactMs * kNsPerMs;
-  while (service_ != nullptr && (!has_reserved_existing_ || reservations_->pending() != 0) &&
+  while (service_ != nullptr &&
+         (!has_reserved_existing_ || reservations_->pending() != 0 || !feed_->AwaitContact(0)) &&
          clock_.MonotonicNs() < end_ns) {
     std::this_thread::sleep_for(kPollInterval);
   }

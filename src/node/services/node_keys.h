@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
@@ -31,6 +32,7 @@
 #include "net/web/metrics.h"
 #include "node/config/exchange_config.h"
 #include "node/dev/exchange_dev.h"
+#include "store/log_store.h"
 
 namespace lockstep {
 
@@ -59,6 +61,8 @@ class NodeKeys {
   // leaves dev_accounts unchanged.
   [[nodiscard]] Status EnsureDevAccounts(const AccountNumbers& absent);
 
+  // Sets how an embedded service reaches the records in this node's log; null: it cannot.
+  void SetOwnNode(RecordLink link);
   // The Auth service's HTTP handler for clients. Returns null unless the service is embedded.
   [[nodiscard]] HttpHandler* MakeHandler(IoThread& loop);
   void AddMetrics(Metrics& metrics) const;
@@ -67,7 +71,7 @@ class NodeKeys {
   // operator has opened under an earlier release.
   // Threads: any.
   void ReserveExisting(const std::vector<AccountId>& accounts);
-  // Waits a few seconds at most until an embedded service knows those ids.
+  // Waits a few seconds at most until an embedded service knows those ids, and the node its keys.
   void AwaitReservations() const;
 
   // Call regularly. While the log's `rules` need a row for every account, passes `submit` the
@@ -82,6 +86,7 @@ class NodeKeys {
   [[nodiscard]] Status Connect(const ExchangeConfig& config);
   // Loads the feed's secret, and opens an embedded service.
   [[nodiscard]] Status OpenService(const ExchangeConfig& config);
+  [[nodiscard]] Result<LogLocation> LocateLog(const ExchangeConfig& config);
   [[nodiscard]] std::unique_ptr<KeySource> MakeSource(const ExchangeConfig& config) const;
   // Waits up to a second until the gateways have all keys of the embedded service, and the engine
   // accepts their accounts.
@@ -94,6 +99,8 @@ class NodeKeys {
   const bool dev_feeds_;
   AccountNumbers dev_accounts_;
   std::unique_ptr<EmbeddedKeyStore> local_;
+  std::mutex own_node_mutex_;  // held while the link is in use
+  RecordLink own_node_;
   FileDescriptor service_lock_;           // locks the service's directory
   std::unique_ptr<AuthService> service_;  // null unless embedded
   std::optional<MasterKey> feed_secret_;

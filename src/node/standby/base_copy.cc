@@ -27,6 +27,7 @@
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
+#include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/cluster/cluster_survey.h"
@@ -206,7 +207,7 @@ Result<BackupManifest> StageBaseCopy(const ExchangeConfig& config, const NodeSta
 
 Status PrepareStandby(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  if (config.auth.service == AuthConfig::kEmbedded ||
+  if ((config.auth.service == AuthConfig::kEmbedded && !config.auth.store_is_in_log) ||
       config.coordinator.service == CoordinatorConfig::kEmbedded) {
     return {StatusCode::kInvalidArgument,
             "a standby cannot embed an Auth service or a Coordinator: name the cluster's own"};
