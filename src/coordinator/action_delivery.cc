@@ -4,12 +4,15 @@
 #include <string>
 #include <string_view>
 
+#include "base/continuity_guards.h"
 #include "client/rest/rest_request.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/api/api_error.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
+#include "reconciliation/cluster_facts.h"
 
 namespace lockstep {
 namespace {
@@ -44,19 +47,17 @@ void CallCluster(OperatorCalls& calls, const std::string& cluster, HttpMethod me
           .state = JudgeResponse(response),
           .response = ParseJson(response.body, document) ? response.body : ""});
   };
-  if (!calls.TrySend(cluster, method, path, parameters, on_response)) {
-    done({.cluster = cluster, .response = R"({"msg":"The Coordinator has no operator key."})"});
-  }
+  calls.Call(cluster, method, path, parameters, on_response);
 }
 
 void SendQueued(OperatorCalls& calls, const ActionQueue::Due& due, const std::string& nonce,
                 const OnDelivery& done) {
   RestParameters parameters;
-  for (const auto& [name, value] : due.action.parameters) {
+  for (const auto& [name, value] : due.action->parameters) {
     parameters.Add(name, value);
   }
   parameters.Add("nonce", nonce);
-  CallCluster(calls, due.cluster, due.action.endpoint->method, due.action.endpoint->path,
+  CallCluster(calls, due.cluster, due.action->endpoint->method, due.action->endpoint->path,
               parameters, done);
 }
 
@@ -96,7 +97,7 @@ void CheckExistingAsset(OperatorCalls& calls, const QueuedAction& action,
 // A new cluster that has not activated its rules yet cannot freeze an account without a row.
 void OpenAndFreeze(OperatorCalls& calls, const ActionQueue::Due& due, const OnDelivery& done) {
   RestParameters parameters;
-  parameters.Add("accountId", due.action.parameters.at("accountId"));
+  parameters.Add("accountId", due.action->parameters.at("accountId"));
   CallCluster(
       calls, due.cluster, HttpMethod::kPost, "/admin/v1/account", parameters,
       [&calls, due, done](const ClusterOutcome& opened) {
@@ -105,15 +106,13 @@ void OpenAndFreeze(OperatorCalls& calls, const ActionQueue::Due& due, const OnDe
           return done(opened);
         }
         // The first nonce would get the first response again.
-        SendQueued(calls, due, due.action.nonce + "-opened", done);
+        SendQueued(calls, due, due.action->nonce + "-opened", done);
       });
 }
 
-}  // namespace
-
-void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, const OnDelivery& done) {
-  SendQueued(calls, due, due.action.nonce, [&calls, due, done](const ClusterOutcome& outcome) {
-    const QueuedAction& action = due.action;
+void ExecuteQueued(OperatorCalls& calls, const ActionQueue::Due& due, const OnDelivery& done) {
+  SendQueued(calls, due, due.action->nonce, [&calls, due, done](const ClusterOutcome& outcome) {
+    const QueuedAction& action = *due.action;
     if (outcome.state == DeliveryState::kRefused &&
         action.endpoint->id == AdminEndpointId::kCreateAsset) {
       CheckExistingAsset(calls, action, outcome, done);
@@ -122,6 +121,50 @@ void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, const OnDe
     } else {
       done(outcome);
     }
+  });
+}
+
+}  // namespace
+
+void ReadActionProgress(OperatorCalls& calls, const std::string& cluster, const OnProgress& done,
+                        const OnDelivery& failed) {
+  CallCluster(
+      calls, cluster, HttpMethod::kGet, kTimelinePath, {},
+      [done, failed](const ClusterOutcome& page) {
+        ClusterFacts facts;
+        if (page.state == DeliveryState::kPending) {
+          failed(page);
+        } else if (page.state == DeliveryState::kDone &&
+                   AddTimelinePage(page.response, facts).ok() && facts.rules >= kRulesOfTimelines) {
+          done(ActionQueue::Progress{.timeline = facts.state.id, .mark = facts.state.last_action});
+        } else {
+          done(std::nullopt);
+        }
+      });
+}
+
+void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, bool logs_marks,
+                   const OnDelivery& done) {
+  const std::uint64_t mark = due.action->Mark();
+  if (!logs_marks || mark == 0) {
+    return ExecuteQueued(calls, due, done);
+  }
+  if (mark <= due.expected.mark && HasGuard(ContinuityGuard::kActionOnce)) {
+    return done({.cluster = due.cluster, .state = DeliveryState::kDone});
+  }
+  RestParameters step;
+  step.Add("step", "ACTION").Add("number", mark).Add("timeline", due.expected.timeline);
+  ExecuteQueued(calls, due, [&calls, step, done](const ClusterOutcome& outcome) {
+    if (outcome.state == DeliveryState::kPending) {
+      return done(outcome);
+    }
+    CallCluster(
+        calls, outcome.cluster, HttpMethod::kPost, kTimelinePath, step,
+        [outcome, done](const ClusterOutcome& marked) {
+          done(marked.state == DeliveryState::kDone
+                   ? outcome
+                   : ClusterOutcome{.cluster = marked.cluster, .response = marked.response});
+        });
   });
 }
 

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <functional>
+#include <optional>
+#include <string>
 
 #include "coordinator/action_queue.h"
 #include "coordinator/operator_calls.h"
@@ -11,8 +13,17 @@
 namespace lockstep {
 
 using OnDelivery = std::function<void(const ClusterOutcome&)>;
+// Receives nullopt from a cluster whose version or rules log no marks.
+using OnProgress = std::function<void(const std::optional<ActionQueue::Progress>&)>;
+
+// Calls `done`, or else `failed` with a pending outcome.
+void ReadActionProgress(OperatorCalls& calls, const std::string& cluster, const OnProgress& done,
+                        const OnDelivery& failed);
 
 // Calls `done` once. After a pending outcome, the action may or may not have executed; it is safe to deliver it again.
-void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, const OnDelivery& done);
+// With `logs_marks`, the cluster is at due.expected. It then skips an action that it has executed,
+// and has logged the action's mark before any final outcome.
+void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, bool logs_marks,
+                   const OnDelivery& done);
 
 }  // namespace lockstep

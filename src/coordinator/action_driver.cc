@@ -8,9 +8,16 @@
 #include <utility>
 #include <vector>
 
+#include "base/continuity_guards.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
+#include "client/rest/rest_request.h"
 #include "coordinator/action_delivery.h"
+#include "gateway/admin/actions/admin_endpoint.h"
+#include "net/client/http_client.h"
+#include "net/http_request.h"
+#include "protocol/text/account_list.h"
+#include "relay/cluster_calls.h"
 
 namespace lockstep {
 namespace {
@@ -20,16 +27,26 @@ constexpr std::chrono::milliseconds kQueueInterval{500};
 constexpr std::chrono::milliseconds kProgressInterval{20};
 // Longer than the deadline of ClusterCalls, so that a pending outcome usually has a reason.
 constexpr std::int64_t kMaxAwaitNs = 4 * kNsPerSecond;
+constexpr std::chrono::milliseconds kTimeToConclude{1'000};
 constexpr std::size_t kMaxStoreTasks = 4 * PartitionMap::kMaxClusters;
+
+QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
+  return {.time_ms = time_ms,
+          .endpoint = FindAdminEndpoint(HttpMethod::kPut, "/admin/v1/account/status").endpoint,
+          .parameters = {{"accountId", std::to_string(account)}, {"status", "DISABLED"}},
+          .nonce = NewNonce()};
+}
 
 }  // namespace
 
 ActionDriver::ActionDriver(IoThread& loop, const Clock& clock, RecordStore& store,
-                           const MapKeeper& keeper, OperatorCalls& calls)
+                           const MapKeeper& keeper, OperatorCalls& calls,
+                           const ClusterWitness& witness)
     : loop_(loop),
       clock_(clock),
       keeper_(keeper),
       calls_(calls),
+      witness_(witness),
       queue_(store),
       worker_("action-queue", ThreadKind::kBackground, kMaxStoreTasks) {
   loop_.Every(kQueueInterval, [this] {
@@ -67,42 +84,116 @@ void ActionDriver::Follow(const PartitionMap& map) {
 
 void ActionDriver::Poll() {
   // A failing store is slow, and serves one request at a time: leave it to the map keeper.
-  if (!calls_.MaySend() || !keeper_.Problem().ok()) {
+  if (members_.epoch == 0 || !calls_.MaySend() || !keeper_.Problem().ok()) {
     return;
   }
   using DueList = std::vector<ActionQueue::Due>;
   ++polls_in_flight_;
-  WithQueue<DueList>(
-      [this, members = members_] { return queue_.Next(members); },
-      [this](const Result<DueList>& list) {
-        --polls_in_flight_;
-        if (!list) {
-          return;
-        }
-        // Another Coordinator may have completed a delivery that failed here.
-        std::erase_if(failures_, [&](const auto& failure) {
-          return std::ranges::find(*list, failure.first, &ActionQueue::Due::cluster) == list->end();
-        });
-        for (const ActionQueue::Due& due : *list) {
-          if (busy_.insert(due.cluster).second) {
-            DeliverAction(calls_, due,
-                          [this, number = due.action.number](const ClusterOutcome& outcome) {
-                            OnOutcome(number, outcome);
-                          });
-          }
+  WithQueue<DueList>([this, members = members_] { return queue_.Next(members); },
+                     [this](const Result<DueList>& list) {
+                       --polls_in_flight_;
+                       if (list) {
+                         OnDue(*list);
+                       }
+                     });
+}
+
+void ActionDriver::OnDue(const std::vector<ActionQueue::Due>& list) {
+  // Another Coordinator may have completed a delivery that failed here.
+  std::erase_if(failures_, [&](const auto& failure) {
+    const auto due = std::ranges::find(list, failure.first, &ActionQueue::Due::cluster);
+    return due == list.end() || !due->action;
+  });
+  std::int64_t oldest_ms = INT64_MAX;
+  timelines_.clear();
+  for (const ActionQueue::Due& due : list) {
+    timelines_[due.cluster] = due.expected.timeline;
+    oldest_ms = due.action ? std::min(oldest_ms, due.action->time_ms) : oldest_ms;
+    // The witness's facts may be older than the queue, so they are only a reason to ask.
+    const auto seen = witness_.latest().find(due.cluster);
+    const bool may_differ =
+        seen != witness_.latest().end() && (seen->second->state.id != due.expected.timeline ||
+                                            seen->second->state.last_action != due.expected.mark);
+    if ((due.action || may_differ) && busy_.insert(due.cluster).second) {
+      ReadActionProgress(
+          calls_, due.cluster, [this, due](const auto& found) { Serve(due, found); },
+          [this](const ClusterOutcome& pending) { Pause(pending); });
+    }
+  }
+  oldest_pending_ms_ = oldest_ms;
+}
+
+void ActionDriver::Serve(const ActionQueue::Due& due,
+                         const std::optional<ActionQueue::Progress>& found) {
+  ActionQueue::Progress progress = found.value_or(ActionQueue::Progress());
+  if (progress != due.expected) {
+    // Another Coordinator may just have delivered the action, and only it knows the outcome.
+    const bool is_delivered = due.action && progress.mark == due.action->Mark();
+    return loop_.After(is_delivered ? kTimeToConclude : std::chrono::milliseconds(0),
+                       [this, due, progress] { Review(due, progress); });
+  }
+  if (!due.action) {
+    busy_.erase(due.cluster);
+    return;
+  }
+  progress.mark = found ? std::max(progress.mark, due.action->Mark()) : 0;
+  DeliverAction(calls_, due, found.has_value(),
+                [this, number = due.action->number, progress](const ClusterOutcome& outcome) {
+                  if (outcome.state == DeliveryState::kPending) {
+                    return Pause(outcome);
+                  }
+                  Store(outcome.cluster, [this, number, outcome, progress] {
+                    return queue_.Conclude(number, outcome, progress);
+                  });
+                });
+}
+
+void ActionDriver::Review(const ActionQueue::Due& due, const ActionQueue::Progress& found) {
+  WithQueue<bool>(
+      [this, due, found] {
+        return found.mark <= due.expected.mark ? true : queue_.Knows(found.mark);
+      },
+      [this, due, found](const Result<bool>& is_known) {
+        if (!is_known) {
+          busy_.erase(due.cluster);
+        } else if (*is_known || !HasGuard(ContinuityGuard::kRepeatFreezes)) {
+          Store(due.cluster, [this, due, found] { return queue_.Align(due, found); });
+        } else {
+          RecoverFreezes(due, found, 0);
         }
       });
 }
 
-void ActionDriver::OnOutcome(std::uint64_t number, const ClusterOutcome& outcome) {
-  if (outcome.state == DeliveryState::kPending) {
-    failures_[outcome.cluster] = outcome.response;
-    loop_.After(kQueueInterval / 2, [this, cluster = outcome.cluster] { busy_.erase(cluster); });
-    return;
-  }
-  failures_.erase(outcome.cluster);
-  WithQueue<bool>([this, number, outcome] { return queue_.Conclude(number, outcome).ok(); },
-                  [this, cluster = outcome.cluster](const Result<bool>& is_stored) {
+void ActionDriver::RecoverFreezes(const ActionQueue::Due& due, const ActionQueue::Progress& found,
+                                  std::uint64_t from) {
+  const auto on_page = [this, due, found](const HttpResult& response) {
+    const auto page = ParseAccountList(response.body);
+    if (!page) {
+      return Pause({.cluster = due.cluster});
+    }
+    const auto recover = [this, found, page, now_ms = clock_.WallNs() / kNsPerMs] {
+      return std::ranges::all_of(page->accounts, [&](const ListedAccount& account) {
+        return queue_.RecoverFreeze(FreezeOf(account.id, now_ms), found.mark).ok();
+      });
+    };
+    WithQueue<bool>(recover, [this, due, found, next = page->next](const Result<bool>& is_stored) {
+      if (!is_stored.value_or(false)) {
+        busy_.erase(due.cluster);
+      } else if (next != 0) {
+        RecoverFreezes(due, found, next);
+      } else {
+        Store(due.cluster, [this, due, found] { return queue_.Align(due, found); });
+      }
+    });
+  };
+  calls_.Call(due.cluster, HttpMethod::kGet, kAccountListPath,
+              RestParameters().Add("disabled", "true").Add("from", from), on_page);
+}
+
+void ActionDriver::Store(const std::string& cluster, const std::function<Status()>& change) {
+  failures_.erase(cluster);
+  WithQueue<bool>([change] { return change().ok(); },
+                  [this, cluster](const Result<bool>& is_stored) {
                     busy_.erase(cluster);
                     if (is_stored.value_or(false)) {
                       Poll();
@@ -110,8 +201,22 @@ void ActionDriver::OnOutcome(std::uint64_t number, const ClusterOutcome& outcome
                   });
 }
 
+void ActionDriver::Pause(const ClusterOutcome& pending) {
+  failures_[pending.cluster] = pending.response;
+  loop_.After(kQueueInterval / 2, [this, cluster = pending.cluster] { busy_.erase(cluster); });
+}
+
+double ActionDriver::OldestPendingSeconds() const {
+  const std::int64_t now_ms = clock_.WallNs() / kNsPerMs;
+  return static_cast<double>(now_ms - std::min(now_ms, oldest_pending_ms_.load())) / 1e3;
+}
+
 void ActionDriver::Submit(const QueuedAction& action, const OnAction& done) {
-  if (members_.clusters.empty()) {
+  if (members_.epoch != keeper_.map().epoch && keeper_.Problem().ok()) {
+    // The Coordinator is still asking the nodes for their maps.
+    return loop_.After(kProgressInterval, [this, action, done] { Submit(action, done); });
+  }
+  if (keeper_.map().clusters.empty()) {
     return done(Error(StatusCode::kNotFound, "nothing was done: the map has no clusters"));
   }
   if (!calls_.HasKey()) {

@@ -3,14 +3,20 @@
 // An action is stored before it is sent, and its outcome before the next one is sent. After a crash
 // in between, any Coordinator sends it again with the same nonce. A cluster that is down delays
 // only its own actions.
+//
+// Each cluster logs the mark of its last action. A cluster that is behind the queue's record has
+// lost actions. A mark that the queue does not know shows that the queue has lost some; the driver
+// then queues the freezes of that cluster again.
 // Threads: the owner calls Stop; everything else, including callbacks, runs on the loop. The store is used on a worker thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -19,7 +25,8 @@
 #include "base/status.h"
 #include "base/threads/work_queue.h"
 #include "coordinator/action_queue.h"
-#include "coordinator/map_keeper.h"
+#include "coordinator/cluster_witness.h"
+#include "coordinator/map/map_keeper.h"
 #include "coordinator/operator_calls.h"
 #include "coordinator/queued_action.h"
 #include "net/io_thread.h"
@@ -34,7 +41,7 @@ class ActionDriver {
   using OnList = std::function<void(const Result<std::vector<QueuedAction>>&)>;
 
   ActionDriver(IoThread& loop, const Clock& clock, RecordStore& store, const MapKeeper& keeper,
-               OperatorCalls& calls);
+               OperatorCalls& calls, const ClusterWitness& witness);
   void Stop();
 
   void Follow(const PartitionMap& map);
@@ -43,12 +50,25 @@ class ActionDriver {
   void Submit(const QueuedAction& action, const OnAction& done);
   void List(bool only_pending, const OnList& done);
 
+  // By cluster: the timeline whose lost actions have been queued again.
+  [[nodiscard]] const std::map<std::string, std::uint64_t>& timelines() const { return timelines_; }
+  // How long the oldest pending action has been queued; 0: there is none. Threads: any.
+  [[nodiscard]] double OldestPendingSeconds() const;
+
  private:
   // Runs `work` on the worker, then `done` on the loop.
   template <class T>
   void WithQueue(std::function<Result<T>()> work, std::function<void(const Result<T>&)> done);
   void Poll();
-  void OnOutcome(std::uint64_t number, const ClusterOutcome& outcome);
+  void OnDue(const std::vector<ActionQueue::Due>& list);
+  void Serve(const ActionQueue::Due& due, const std::optional<ActionQueue::Progress>& found);
+  // Handles a cluster whose progress is not the expected one.
+  void Review(const ActionQueue::Due& due, const ActionQueue::Progress& found);
+  void RecoverFreezes(const ActionQueue::Due& due, const ActionQueue::Progress& found,
+                      std::uint64_t from);
+  // Each of these ends the work on a cluster.
+  void Store(const std::string& cluster, const std::function<Status()>& change);
+  void Pause(const ClusterOutcome& pending);
   void Await(std::uint64_t number, std::int64_t until_ns, const OnAction& done);
   // Adds the reasons to the pending outcomes. Returns whether all of them have one.
   bool ExplainPending(QueuedAction& action) const;
@@ -57,11 +77,14 @@ class ActionDriver {
   const Clock& clock_;
   const MapKeeper& keeper_;
   OperatorCalls& calls_;
+  const ClusterWitness& witness_;
   ActionQueue queue_;
   ActionQueue::Members members_;
   std::size_t polls_in_flight_ = 0;
   std::set<std::string> busy_;  // clusters with a delivery in flight, or pausing after a failure
   std::map<std::string, std::string> failures_;  // by cluster: the response to a failed delivery
+  std::map<std::string, std::uint64_t> timelines_;
+  std::atomic<std::int64_t> oldest_pending_ms_ = INT64_MAX;
   WorkQueue worker_;
 };
 

@@ -1,6 +1,7 @@
 #include "coordinator/action_queue.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -10,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/continuity_guards.h"
 #include "base/strings.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
@@ -25,6 +27,8 @@ constexpr std::int64_t kDuplicateWindowMs = 120'000;
 struct QueuePlace {
   std::uint64_t joined = 0;  // the last number when the cluster joined
   std::uint64_t passed = 0;  // the cluster awaits no action up to this number
+  ActionQueue::Progress progress = {};
+  std::uint64_t lost_mark = 0;  // the highest mark that the cluster had before it went back
 
   friend bool operator==(const QueuePlace&, const QueuePlace&) = default;
 };
@@ -45,7 +49,9 @@ std::string ActionRecordName(std::uint64_t number) {
 }
 
 std::string StatusRecordName(const QueuedAction& action) {
-  return "action-status/" + action.parameters.at("accountId");
+  return action.endpoint->id == AdminEndpointId::kSymbolStatus
+             ? "action-status/markets"
+             : "action-status/" + action.parameters.at("accountId");
 }
 
 std::string_view RecordText(const StoredRecord& record) {
@@ -85,6 +91,9 @@ Result<QueueHead> ReadHead(RecordStore& store) {
                                  QueuePlace& place = head.places[one.Text("cluster")];
                                  one.Take("joined", place.joined);
                                  one.Take("passed", place.passed);
+                                 one.Take("timeline", place.progress.timeline);
+                                 one.Take("mark", place.progress.mark);
+                                 one.Take("lostMark", place.lost_mark);
                                });
                                return Status::Ok();
                              });
@@ -98,6 +107,9 @@ std::string HeadJson(const QueueHead& head) {
       json.Field("cluster", entry.first);
       json.Field("joined", entry.second.joined);
       json.Field("passed", entry.second.passed);
+      json.Field("timeline", entry.second.progress.timeline);
+      json.Field("mark", entry.second.progress.mark);
+      json.Field("lostMark", entry.second.lost_mark);
     });
   });
 }
@@ -112,7 +124,7 @@ Status ChangeQueue(RecordStore& store,
     QueueHead head = before;
     RecordWrites writes;
     LOCKSTEP_RETURN_IF_ERROR(change(head, writes));
-    if (head.last == 0 || (writes.empty() && head.places == before.places)) {
+    if (writes.empty() && head.places == before.places) {
       return Status::Ok();
     }
     writes.push_back(TextWrite(kHeadRecord, HeadJson(head), head.version));
@@ -135,16 +147,24 @@ void AdoptMembers(QueueHead& head, const ActionQueue::Members& members) {
   }
 }
 
+bool IsLostHalt(const QueuePlace& place, const QueuedAction& action) {
+  return action.endpoint->id == AdminEndpointId::kSymbolStatus && action.Mark() != 0 &&
+         action.Mark() <= place.lost_mark && action.parameters.at("status") != "TRADING";
+}
+
 // Whether the cluster at `place` has yet to receive the action.
 Result<bool> Awaits(RecordStore& store, const QueuePlace& place, const QueuedAction& action) {
   if (action.number <= place.passed || action.number > place.joined) {
     return action.number > place.passed;
   }
+  if (action.Mark() != 0 && action.Mark() <= place.progress.mark) {
+    return false;
+  }
   if (action.endpoint->id == AdminEndpointId::kCreateAsset) {
     // A definition that was only refused would conflict with the other clusters' assets.
     return action.HasOutcome(DeliveryState::kDone) || !action.HasOutcome(DeliveryState::kRefused);
   }
-  if (!action.IsFreeze()) {
+  if (!action.IsFreeze() && !IsLostHalt(place, action)) {
     return false;
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store, StatusRecordName(action)));
@@ -193,6 +213,26 @@ Result<std::uint64_t> FindOriginal(RecordStore& store, std::uint64_t last,
   return 0;
 }
 
+Status AddAction(RecordStore& store, QueueHead& head, RecordWrites& writes, QueuedAction& action) {
+  if (head.last != 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto previous, ReadAction(store, head.last));
+    action.time_ms = std::max(action.time_ms, previous.time_ms + 1);
+  }
+  for (const auto& [cluster, place] : head.places) {
+    action.time_ms = std::max(action.time_ms, static_cast<std::int64_t>(place.progress.mark + 1));
+  }
+  action.is_ordered = true;
+  action.number = ++head.last;
+  writes.push_back(TextWrite(ActionRecordName(action.number), ToJson(action), 0));
+  if (action.endpoint->id == AdminEndpointId::kAccountStatus ||
+      action.endpoint->id == AdminEndpointId::kSymbolStatus) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store, StatusRecordName(action)));
+    writes.push_back(
+        TextWrite(StatusRecordName(action), std::to_string(action.number), latest.version));
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 Result<std::uint64_t> ActionQueue::Append(const Members& members, QueuedAction action) {
@@ -203,14 +243,7 @@ Result<std::uint64_t> ActionQueue::Append(const Members& members, QueuedAction a
       return Status::Ok();
     }
     AdoptMembers(head, members);
-    action.number = ++head.last;
-    writes.push_back(TextWrite(ActionRecordName(action.number), ToJson(action), 0));
-    if (action.endpoint->id == AdminEndpointId::kAccountStatus) {
-      LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store_, StatusRecordName(action)));
-      writes.push_back(
-          TextWrite(StatusRecordName(action), std::to_string(action.number), latest.version));
-    }
-    return Status::Ok();
+    return AddAction(store_, head, writes, action);
   });
   return status.ok() ? Result<std::uint64_t>(action.number) : std::unexpected(status);
 }
@@ -221,12 +254,13 @@ Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) 
     due.clear();
     AdoptMembers(head, members);
     for (auto& [cluster, place] : head.places) {
+      due.push_back({.cluster = cluster, .expected = place.progress});
       for (; place.passed < head.last; ++place.passed) {
         const auto action = ReadAction(store_, place.passed + 1);
         LOCKSTEP_ASSIGN_OR_RETURN(const auto awaits, action ? Awaits(store_, place, *action)
                                                             : std::unexpected(action.error()));
         if (awaits) {
-          due.push_back({.cluster = cluster, .action = *action});
+          due.back().action = *action;
           break;
         }
       }
@@ -239,19 +273,70 @@ Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) 
   return due;
 }
 
-Status ActionQueue::Conclude(std::uint64_t number, const ClusterOutcome& outcome) {
+Status ActionQueue::Conclude(std::uint64_t number, const ClusterOutcome& outcome,
+                             const Progress& progress) {
   return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
     const auto place = head.places.find(outcome.cluster);
-    if (place == head.places.end() || place->second.passed + 1 != number) {
+    if (place == head.places.end() || place->second.passed + 1 != number ||
+        place->second.progress.timeline != progress.timeline) {
       return Status::Ok();
     }
     const auto record = ReadOrEmpty(store_, ActionRecordName(number));
     LOCKSTEP_ASSIGN_OR_RETURN(auto action, record ? ParseQueuedAction(RecordText(*record))
                                                   : std::unexpected(record.error()));
     place->second.passed = number;
+    place->second.progress = progress;
     SetOutcome(action, outcome);
     writes.push_back(TextWrite(ActionRecordName(number), ToJson(action), record->version));
     return Status::Ok();
+  });
+}
+
+Status ActionQueue::Align(const Due& due, const Progress& found) {
+  return ChangeQueue(store_, [&](QueueHead& head, RecordWrites&) {
+    const auto entry = head.places.find(due.cluster);
+    if (entry == head.places.end() || entry->second.progress != due.expected) {
+      return Status::Ok();
+    }
+    QueuePlace& place = entry->second;
+    if ((found.timeline != due.expected.timeline || found.mark < due.expected.mark) &&
+        HasGuard(ContinuityGuard::kRepeatFreezes)) {
+      place.joined = std::max(place.joined, place.passed);
+      place.passed = 0;
+      place.lost_mark = std::max(place.lost_mark, place.progress.mark);
+    }
+    place.progress = found;
+    return Status::Ok();
+  });
+}
+
+Result<bool> ActionQueue::Knows(std::uint64_t mark) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto head, ReadHead(store_));
+  for (std::uint64_t number = head.last; number > 0; --number) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto action, ReadAction(store_, number));
+    if (std::cmp_equal(action.time_ms, mark)) {
+      return true;
+    }
+    if (action.is_ordered && action.Mark() < mark) {
+      break;
+    }
+  }
+  return false;
+}
+
+Status ActionQueue::RecoverFreeze(QueuedAction freeze, std::uint64_t mark) {
+  freeze.time_ms = std::max(freeze.time_ms, static_cast<std::int64_t>(mark + 1));
+  return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store_, StatusRecordName(freeze)));
+    if (const std::string_view text = RecordText(record); !text.empty()) {
+      std::uint64_t number = 0;
+      std::from_chars(text.data(), text.data() + text.size(), number);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadAction(store_, number));
+      if (latest.IsFreeze() || std::cmp_greater(latest.time_ms, mark)) {
+        return Status::Ok();
+      }
+    }
+    return AddAction(store_, head, writes, freeze);
   });
 }
 

@@ -5,15 +5,18 @@
 //   action-queue             the last number, and each cluster's place in the queue
 //   action/<number>          an action and its outcomes; never deleted
 //   action-status/<account>  the number of the last action that set the account's status
+//   action-status/markets    the same for the status of all markets
 //
 // A cluster that joins starts at the first action. Of those before its time, it receives only the
 // assets and the freezes that are still in force. A cluster that leaves the map loses its place.
+// A cluster that has lost entries starts again in the same way, and also gets a lost halt in force.
 // Errors: those of the store. After an error, a change may or may not have been stored.
 // Threads: any; all methods block on the store.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -32,19 +35,35 @@ class ActionQueue {
     std::uint64_t epoch = 0;
     std::vector<std::string> clusters = {};
   };
+  // How far a cluster's log has come.
+  struct Progress {
+    std::uint64_t timeline = 0;
+    std::uint64_t mark = 0;  // of the last action that it executed
+
+    friend bool operator==(const Progress&, const Progress&) = default;
+  };
   struct Due {
     std::string cluster;
-    QueuedAction action;
+    Progress expected;
+    std::optional<QueuedAction> action = {};
   };
 
   explicit ActionQueue(RecordStore& store) : store_(store) {}
 
   // Returns the action's number. A duplicate of a recent action gets the original's number.
   [[nodiscard]] Result<std::uint64_t> Append(const Members& members, QueuedAction action);
-  // Returns the next action of each cluster that has one.
+  // Returns each cluster, with its next action if it has one.
   [[nodiscard]] Result<std::vector<Due>> Next(const Members& members);
   // Records a final outcome and advances its cluster, unless another Coordinator was faster.
-  [[nodiscard]] Status Conclude(std::uint64_t number, const ClusterOutcome& outcome);
+  [[nodiscard]] Status Conclude(std::uint64_t number, const ClusterOutcome& outcome,
+                                const Progress& progress);
+  // Accepts a cluster's progress, unless the queue has changed since `due` was read. If the cluster
+  // has gone back, it awaits the lost actions again, as far as they are safe to repeat.
+  [[nodiscard]] Status Align(const Due& due, const Progress& found);
+  // Whether the queue has the action with this mark. If not, the store has gone back.
+  [[nodiscard]] Result<bool> Knows(std::uint64_t mark);
+  // Appends a freeze that a cluster at `mark` has, unless the queue has it or a later decision.
+  [[nodiscard]] Status RecoverFreeze(QueuedAction freeze, std::uint64_t mark);
 
   // The results of Find and List have a pending outcome for each cluster that awaits the action.
   [[nodiscard]] Result<QueuedAction> Find(std::uint64_t number);

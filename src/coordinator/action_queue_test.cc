@@ -23,7 +23,8 @@ class ActionQueueTest : public testing::Test {
  protected:
   std::uint64_t Add(AdminEndpointId id, const std::string& account = "7",
                     const std::string& status = "DISABLED") {
-    last_ = {.endpoint = &*std::ranges::find(AdminEndpoints(), id, &AdminEndpoint::id),
+    last_ = {.time_ms = 1,
+             .endpoint = &*std::ranges::find(AdminEndpoints(), id, &AdminEndpoint::id),
              .parameters = {{"accountId", account}, {"status", status}},
              .request = std::to_string(++requests_)};
     return queue_.Append(members_, last_).value_or(0);
@@ -33,11 +34,13 @@ class ActionQueueTest : public testing::Test {
     for (Numbers numbers;;) {
       const auto list = queue_.Next(members_).value();
       const auto due = std::ranges::find(list, cluster, &ActionQueue::Due::cluster);
-      if (due == list.end()) {
+      if (due == list.end() || !due->action) {
         return numbers;
       }
-      numbers.push_back(due->action.number);
-      EXPECT_TRUE(queue_.Conclude(due->action.number, {.cluster = cluster, .state = state}).ok());
+      numbers.push_back(due->action->number);
+      const ActionQueue::Progress after{due->expected.timeline, due->action->Mark()};
+      EXPECT_TRUE(
+          queue_.Conclude(due->action->number, {.cluster = cluster, .state = state}, after).ok());
     }
   }
 
@@ -54,7 +57,7 @@ TEST_F(ActionQueueTest, EachClusterAdvancesOnItsOwnAndTheFirstOutcomeCounts) {
   Add(AdminEndpointId::kCancelOrders);
   EXPECT_EQ(Drain("A"), (Numbers{1, 2}));
   EXPECT_EQ(queue_.List(true)->size(), 2U);
-  ASSERT_TRUE(queue_.Conclude(1, {.cluster = "A", .state = DeliveryState::kRefused}).ok());
+  ASSERT_TRUE(queue_.Conclude(1, {.cluster = "A", .state = DeliveryState::kRefused}, {}).ok());
   EXPECT_FALSE(queue_.Find(1)->HasOutcome(DeliveryState::kRefused));
   EXPECT_EQ(Drain("B"), (Numbers{1, 2}));
   EXPECT_TRUE(queue_.List(true)->empty());
@@ -84,8 +87,43 @@ TEST_F(ActionQueueTest, ALaterClusterGetsOnlyAssetsAndFreezesInForce) {
   Drain("A");
   const auto stale = std::exchange(members_, {.epoch = 2, .clusters = {"A", "C"}});
   EXPECT_EQ(Drain("C"), (Numbers{asset, freeze}));
-  EXPECT_TRUE(queue_.Next(stale)->empty());
+  EXPECT_EQ(queue_.Next(stale)->back().cluster, "C");
   EXPECT_TRUE(queue_.List(true)->empty());
+}
+
+TEST_F(ActionQueueTest, AClusterThatWentBackGetsTheLostActionsThatAreSafeToRepeat) {
+  const std::uint64_t kept = Add(AdminEndpointId::kCreateAsset);
+  const std::uint64_t last_kept = Add(AdminEndpointId::kAccountStatus, "6");
+  const std::uint64_t freeze = Add(AdminEndpointId::kAccountStatus);
+  Add(AdminEndpointId::kAccountStatus, "8");
+  Add(AdminEndpointId::kAccountStatus, "8", "ACTIVE");
+  Add(AdminEndpointId::kClosePositions);
+  const std::uint64_t halt = Add(AdminEndpointId::kSymbolStatus, "", "HALT");
+  EXPECT_EQ(Drain("A").front(), kept);
+  const std::uint64_t pending = Add(AdminEndpointId::kCancelOrders);
+  const ActionQueue::Due before = queue_.Next(members_)->front();
+  const ActionQueue::Progress restored{.timeline = 5, .mark = queue_.Find(last_kept)->Mark()};
+  ASSERT_TRUE(queue_.Align(before, restored).ok());
+  EXPECT_EQ(Drain("A"), (Numbers{freeze, halt, pending}));
+  ASSERT_TRUE(queue_.Align(before, restored).ok());  // a slower Coordinator
+  EXPECT_EQ(Drain("A"), Numbers());
+}
+
+TEST_F(ActionQueueTest, AQueueThatWentBackTakesAClustersFreezeUnlessItHasALaterDecision) {
+  Add(AdminEndpointId::kAccountStatus);
+  const QueuedAction freeze = last_;
+  const std::uint64_t lifted =
+      queue_.Find(Add(AdminEndpointId::kAccountStatus, "7", "ACTIVE"))->Mark();
+  Drain("A");
+  EXPECT_TRUE(queue_.Knows(lifted).value());
+  ASSERT_TRUE(queue_.RecoverFreeze(freeze, lifted - 1).ok());
+  EXPECT_EQ(Drain("A"), Numbers());
+  const std::uint64_t lost = lifted + 100;
+  EXPECT_FALSE(queue_.Knows(lost).value());
+  ASSERT_TRUE(queue_.RecoverFreeze(freeze, lost).ok());
+  ASSERT_TRUE(queue_.RecoverFreeze(freeze, lost).ok());
+  EXPECT_EQ(Drain("A"), Numbers{3});
+  EXPECT_GT(queue_.Find(3)->Mark(), lost);
 }
 
 }  // namespace

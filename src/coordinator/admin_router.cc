@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -152,11 +153,16 @@ Result<std::string> ProgressMembers(const Result<QueuedAction>& action) {
   return members;
 }
 
-std::string ActionsJson(const std::vector<QueuedAction>& actions) {
+std::string ActionsJson(const std::vector<QueuedAction>& actions,
+                        const std::map<std::string, std::uint64_t>& timelines) {
   return JsonObject([&](JsonWriter& json) {
     json.ObjectsField("actions", actions, [&](const QueuedAction& action) {
       json.Field("act", action.endpoint->action);
       WriteActionProgress(json, action);
+    });
+    json.ObjectsField("timelines", timelines, [&](const auto& entry) {
+      json.Field("cluster", entry.first);
+      json.Field("timeline", entry.second);
     });
   });
 }
@@ -243,11 +249,12 @@ void AdminRouter::ShowActions(const HttpRequest& request,
     if (reader.failed()) {
       return AuditedActions::Reject(*responder, *reader.error());
     }
-    deps_.driver.List(!all, [responder](const Result<std::vector<QueuedAction>>& actions) {
+    deps_.driver.List(!all, [responder, timelines = deps_.driver.timelines()](
+                                const Result<std::vector<QueuedAction>>& actions) {
       if (!actions) {
         return AuditedActions::Reject(*responder, AuditedActions::ErrorOf(actions.error()));
       }
-      responder->Send({.status = kHttpOk, .body = ActionsJson(*actions)});
+      responder->Send({.status = kHttpOk, .body = ActionsJson(*actions, timelines)});
     });
   };
   deps_.actions.Show("SHOW_ACTIONS", request, *responder, respond, kReadingRoles);

@@ -14,7 +14,7 @@
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "coordinator/action_driver.h"
-#include "coordinator/map_keeper.h"
+#include "coordinator/map/map_keeper.h"
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/audited_actions.h"
 #include "gateway/api/parameters.h"

@@ -1,6 +1,7 @@
 #include "coordinator/coordinator.h"
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -8,11 +9,15 @@
 
 #include "coordinator/action_driver.h"
 #include "coordinator/admin_router.h"
-#include "coordinator/map_changes.h"
-#include "coordinator/map_keeper.h"
-#include "coordinator/map_readers.h"
+#include "coordinator/cluster_removal.h"
+#include "coordinator/cluster_witness.h"
+#include "coordinator/map/cluster_records.h"
+#include "coordinator/map/map_changes.h"
+#include "coordinator/map/map_keeper.h"
+#include "coordinator/map/map_readers.h"
+#include "coordinator/map/map_survey.h"
+#include "coordinator/map/node_registry.h"
 #include "coordinator/migration_driver.h"
-#include "coordinator/node_registry.h"
 #include "coordinator/transfer_driver.h"
 #include "gateway/admin/audit_reader.h"
 #include "gateway/admin/audited_actions.h"
@@ -28,12 +33,14 @@ namespace {
 
 using Finish = AuditedActions::Finish;
 using Task = AuditedActions::Task;
+using OnChecked = std::function<void(const Status&)>;
 
 constexpr std::uint64_t kEndpoint = 2'000;  // part of the request id
 constexpr std::string_view kOwnRoot = "/coordinator";
 constexpr std::string_view kNodeMarkets = "/admin/v1/symbol";
 constexpr std::string_view kNodeAudit = "/admin/v1/audit";
 constexpr std::string_view kNodeOperator = "/admin/v1/operator";
+constexpr std::chrono::milliseconds kSurveyPoll{10};
 constexpr ClusterCalls::Limits kReportLimits{.deadline = std::chrono::seconds(20),
                                              .attempt = std::chrono::seconds(20)};
 
@@ -71,21 +78,24 @@ class Coordinator::Impl final : public HttpHandler {
  public:
   explicit Impl(const Dependencies& deps)
       : client_(deps.loop),
-        keeper_(deps.store, deps.loop, [this] { OnMap(); }),
+        keeper_(deps.store, deps.loop, deps.clock, [this] { OnMap(); }),
+        records_(deps.loop, deps.store, [this] { survey_.Start([this] { OnSurveyed(); }); }),
         registry_(deps.loop, client_, deps.clock, [this] { OnReports(); }),
+        survey_(deps.loop, client_, keeper_, registry_, records_),
         readers_(deps.loop, deps.clock, keeper_, registry_),
         calls_(deps.loop, client_, deps.clock, [this] { return state_; }, {}),
         report_calls_(
             deps.loop, client_, deps.clock, [this] { return state_; }, kReportLimits),
-        operator_calls_(deps.clock, calls_, deps.operator_key),
-        transfers_(deps.loop, operator_calls_),
+        operator_calls_(deps.clock, calls_, records_, deps.operator_key),
+        witness_(deps.loop, operator_calls_),
+        transfers_(deps.loop, operator_calls_, witness_),
         migrations_(deps.loop, operator_calls_, keeper_),
         actions_({.clock = deps.clock,
                   .keys = deps.keys,
                   .audit = deps.audit,
                   .loop = deps.loop,
                   .endpoint = kEndpoint}),
-        action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_),
+        action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_, witness_),
         router_({.clock = deps.clock,
                  .keys = deps.keys,
                  .keeper = keeper_,
@@ -102,23 +112,32 @@ class Coordinator::Impl final : public HttpHandler {
   Status Start() { return keeper_.Start(); }
   void Stop() {
     action_driver_.Stop();
+    records_.Stop();
     keeper_.Stop();
   }
-  void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols) {
-    keeper_.Apply(
-        [own = std::move(own), symbols = std::move(symbols)](PartitionMap& map) {
-          if (map.epoch != 0) {
-            return Status::Ok();
-          }
-          Status status = SetCluster(map, own);
-          for (const PlacedSymbol& symbol : symbols) {
-            status = status.ok() ? PlaceSymbol(map, symbol) : status;
-          }
-          return status;
-        },
-        [](const Result<std::uint64_t>&) {});
+  void Begin(const PartitionCluster& own, const std::vector<PlacedSymbol>& symbols) {
+    const auto begin = [own, symbols](PartitionMap& map) {
+      if (map.epoch != 0) {
+        return Status::Ok();
+      }
+      Status status = SetCluster(map, own);
+      for (const PlacedSymbol& symbol : symbols) {
+        status = status.ok() ? PlaceSymbol(map, symbol) : status;
+      }
+      return status;
+    };
+    keeper_.Apply(begin, [](const Result<std::uint64_t>&) {});
   }
+  void Offer(const PartitionMap& map) { keeper_.Offer(map); }
   [[nodiscard]] Status Problem() const { return keeper_.Problem(); }
+  void AddMetrics(Metrics& metrics) const {
+    metrics.AddGauge("lockstep_oldest_pending_action_seconds",
+                     "Age of the oldest queued action that has not reached every cluster; 0: none",
+                     {}, [this] { return action_driver_.OldestPendingSeconds(); });
+    metrics.AddGauge("lockstep_map_differing_nodes",
+                     "Nodes whose partition map has another epoch than this Coordinator's", {},
+                     [this] { return static_cast<double>(survey_.differing_nodes()); });
+  }
   MapReaders& readers() { return readers_; }
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
@@ -133,8 +152,12 @@ class Coordinator::Impl final : public HttpHandler {
           {.status = kHttpOk, .body = JoinExchangeInfo(registry_.ExchangeInfo(), clock_.WallNs())});
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/moves") {
       responder->Send({.status = kHttpOk, .body = MigrationsJson()});
-    } else if (path == "/coordinator/v1/cluster" || path == "/coordinator/v1/placement") {
-      HandleChange(request, responder);
+    } else if (path == "/coordinator/v1/cluster") {
+      HandleCluster(request, responder);
+    } else if (path == "/coordinator/v1/placement") {
+      HandlePlacement(request, responder);
+    } else if (path == "/coordinator/v1/owner") {
+      HandleOwner(request, responder);
     } else if (path == "/coordinator/v1/move") {
       HandleMigration(request, responder);
     } else if (path == "/coordinator/v1/cluster/custody") {
@@ -154,9 +177,23 @@ class Coordinator::Impl final : public HttpHandler {
   void OnMap() {
     registry_.Follow(keeper_.map());
     readers_.OnMap(keeper_.map());
+    records_.Follow(keeper_.map());
+    OnReports();
+    if (is_surveyed_) {
+      Drive();
+    }
+  }
+
+  void OnSurveyed() {
+    is_surveyed_ = true;
+    OnReports();
+    Drive();
+  }
+
+  void Drive() {
+    witness_.Follow(keeper_.map());
     transfers_.Follow(keeper_.map());
     migrations_.Follow(keeper_.map());
-    OnReports();
     action_driver_.Follow(keeper_.map());
   }
 
@@ -164,6 +201,11 @@ class Coordinator::Impl final : public HttpHandler {
     state_ = std::make_shared<const PartitionState>(PartitionState::Parts{
         .map = keeper_.map(), .nodes = registry_.Reports().nodes, .info = {}});
     readers_.OnReports();
+    for (const NodeReport& node : state_->parts().nodes) {
+      if (node.role != ReportedRole::kUnreachable) {
+        records_.Add(node.cluster);
+      }
+    }
   }
 
   [[nodiscard]] std::string MigrationsJson() const {
@@ -191,30 +233,71 @@ class Coordinator::Impl final : public HttpHandler {
 
   // ---- map changes ----
 
-  void HandleChange(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
-    const bool is_cluster = request.path() == "/coordinator/v1/cluster";
+  void HandleCluster(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPut) {
-      actions_.Run(is_cluster ? "SET_CLUSTER" : "PLACE_SYMBOL", request, responder,
-                   [this, is_cluster](ParameterReader& reader) {
-                     return is_cluster
-                                ? ChangeTask([cluster = ReadCluster(reader)](PartitionMap& map) {
-                                    return SetCluster(map, cluster);
-                                  })
-                                : ChangeTask([symbol = ReadPlacement(reader)](PartitionMap& map) {
-                                    return PlaceSymbol(map, symbol);
-                                  });
-                   });
+      actions_.Run("SET_CLUSTER", request, responder, [this](ParameterReader& reader) {
+        const PartitionCluster cluster = ReadCluster(reader);
+        return CheckedChange(
+            [this, cluster](const OnChecked& done) { survey_.AskNewNodes(cluster, done); },
+            [cluster](PartitionMap& map) { return SetCluster(map, cluster); });
+      });
     } else if (request.method() == HttpMethod::kDelete) {
-      actions_.Run(is_cluster ? "REMOVE_CLUSTER" : "REMOVE_SYMBOL", request, responder,
-                   [this, is_cluster](ParameterReader& reader) {
-                     const std::string name(reader.Mandatory(is_cluster ? "cluster" : "symbol"));
-                     return ChangeTask([is_cluster, name](PartitionMap& map) {
-                       return is_cluster ? RemoveCluster(map, name) : RemoveSymbol(map, name);
-                     });
-                   });
+      actions_.Run("REMOVE_CLUSTER", request, responder, [this](ParameterReader& reader) {
+        const std::string name(reader.Mandatory("cluster"));
+        const auto remove = [name](PartitionMap& map) { return RemoveCluster(map, name); };
+        return reader.Boolean("abandon").value_or(false)
+                   ? ChangeTask(remove)
+                   : CheckedChange([this, name](const OnChecked& done) { CheckEmpty(name, done); },
+                                   remove);
+      });
     } else {
       AuditedActions::Reject(*responder, MakeRouteError("PUT, DELETE"));
     }
+  }
+
+  void CheckEmpty(const std::string& name, const OnChecked& done) {
+    PartitionMap rest = keeper_.map();
+    if (const Status possible = RemoveCluster(rest, name); !possible.ok()) {
+      return done(possible);
+    }
+    ClusterRemoval removal{.cluster = name, .has_responded = records_.Find(name) != nullptr};
+    for (const PartitionCluster& peer : rest.clusters) {
+      if (operator_calls_.HasKey() && records_.Find(peer.name) != nullptr) {
+        removal.peers.push_back(peer.name);
+      }
+    }
+    CheckRemoval(operator_calls_, removal, done);
+  }
+
+  void HandlePlacement(const HttpRequest& request,
+                       const std::shared_ptr<HttpResponder>& responder) {
+    if (request.method() == HttpMethod::kPut) {
+      actions_.Run("PLACE_SYMBOL", request, responder, [this](ParameterReader& reader) {
+        return ChangeTask([symbol = ReadPlacement(reader)](PartitionMap& map) {
+          return PlaceSymbol(map, symbol);
+        });
+      });
+    } else if (request.method() == HttpMethod::kDelete) {
+      actions_.Run("REMOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
+        return ChangeTask([name = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
+          return RemoveSymbol(map, name);
+        });
+      });
+    } else {
+      AuditedActions::Reject(*responder, MakeRouteError("PUT, DELETE"));
+    }
+  }
+
+  void HandleOwner(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
+    if (request.method() != HttpMethod::kPut) {
+      return AuditedActions::Reject(*responder, MakeRouteError("PUT"));
+    }
+    actions_.Run("SET_OWNER", request, responder, [this](ParameterReader& reader) {
+      const std::string symbol(reader.Mandatory("symbol"));
+      const std::string cluster(reader.Mandatory("cluster"));
+      const auto number = static_cast<std::uint64_t>(reader.MandatoryInteger("migration"));
+      return ChangeTask([=](PartitionMap& map) { return SetOwner(map, symbol, cluster, number); });
+    });
   }
 
   void HandleCustodyCluster(const HttpRequest& request,
@@ -250,10 +333,28 @@ class Coordinator::Impl final : public HttpHandler {
   }
 
   Task ChangeTask(MapKeeper::Change change) {
-    return [this, change = std::move(change)](const Finish& finish) {
+    return AfterSurvey([this, change = std::move(change)](const Finish& finish) {
       keeper_.Apply(change, [finish](const Result<std::uint64_t>& epoch) {
         finish(epoch ? Result<std::string>(EpochMember(*epoch)) : std::unexpected(epoch.error()));
       });
+    });
+  }
+
+  Task CheckedChange(const std::function<void(const OnChecked&)>& check, MapKeeper::Change change) {
+    return AfterSurvey([check, task = ChangeTask(std::move(change))](const Finish& finish) {
+      check([task, finish](const Status& status) {
+        status.ok() ? task(finish) : finish(std::unexpected(status));
+      });
+    });
+  }
+
+  // A change to a restored map would hide the newer map that the nodes have.
+  Task AfterSurvey(const Task& task) {
+    return [this, task](const Finish& finish) {
+      if (is_surveyed_ || !keeper_.Problem().ok()) {
+        return task(finish);
+      }
+      loop_.After(kSurveyPoll, [this, task, finish] { AfterSurvey(task)(finish); });
     };
   }
 
@@ -270,7 +371,7 @@ class Coordinator::Impl final : public HttpHandler {
       actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
         const PlacedSymbol symbol = ReadPlacement(reader);
         reader.IgnoreOthers();
-        return ListingTask(symbol, ToNodeRequest(request, path));
+        return AfterSurvey(ListingTask(symbol, ToNodeRequest(request, path)));
       });
     } else {
       router_.Handle(request, path, responder);
@@ -300,12 +401,15 @@ class Coordinator::Impl final : public HttpHandler {
 
   HttpClient client_;
   MapKeeper keeper_;
+  ClusterRecords records_;
   NodeRegistry registry_;
+  MapSurvey survey_;
   MapReaders readers_;
   std::shared_ptr<const PartitionState> state_;
   ClusterCalls calls_;
   ClusterCalls report_calls_;
   OperatorCalls operator_calls_;
+  ClusterWitness witness_;
   TransferDriver transfers_;
   MigrationDriver migrations_;
   AuditedActions actions_;
@@ -314,6 +418,7 @@ class Coordinator::Impl final : public HttpHandler {
   AuditLog& audit_;
   IoThread& loop_;
   const Clock& clock_;
+  bool is_surveyed_ = false;  // the nodes have been asked for their maps once
 };
 
 Coordinator::Coordinator(const Dependencies& deps) : impl_(std::make_unique<Impl>(deps)) {}
@@ -322,10 +427,12 @@ Coordinator::~Coordinator() = default;
 
 Status Coordinator::Start() { return impl_->Start(); }
 void Coordinator::Stop() { impl_->Stop(); }
-void Coordinator::Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols) {
-  impl_->Begin(std::move(own), std::move(symbols));
+void Coordinator::Begin(const PartitionCluster& own, const std::vector<PlacedSymbol>& symbols) {
+  impl_->Begin(own, symbols);
 }
+void Coordinator::Offer(const PartitionMap& map) { impl_->Offer(map); }
 Status Coordinator::Problem() const { return impl_->Problem(); }
+void Coordinator::AddMetrics(Metrics& metrics) const { impl_->AddMetrics(metrics); }
 HttpHandler& Coordinator::admin() { return *impl_; }
 
 std::vector<WebRoute> Coordinator::Routes() {

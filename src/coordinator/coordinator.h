@@ -18,6 +18,7 @@
 #include "base/status.h"
 #include "coordinator/operator_calls.h"
 #include "net/io_thread.h"
+#include "net/web/metrics.h"
 #include "net/web/route_table.h"
 #include "routing/partition_map.h"
 #include "store/record_store.h"
@@ -47,7 +48,11 @@ class Coordinator {
   void Stop();
 
   // If the map is empty, adds this cluster and its symbols. Otherwise does nothing.
-  void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols);
+  void Begin(const PartitionCluster& own, const std::vector<PlacedSymbol>& symbols);
+  // Hands over this process's cached map, which is adopted if the store has lost it.
+  void Offer(const PartitionMap& map);
+
+  void AddMetrics(Metrics& metrics) const;
 
   [[nodiscard]] std::vector<WebRoute> Routes();
   // Forwards admin requests to the clusters. Serves the /admin route in a process

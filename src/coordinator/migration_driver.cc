@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/hex.h"
-#include "coordinator/map_changes.h"
+#include "coordinator/map/map_changes.h"
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {

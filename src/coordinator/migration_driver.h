@@ -20,7 +20,7 @@
 #include <string_view>
 #include <vector>
 
-#include "coordinator/map_keeper.h"
+#include "coordinator/map/map_keeper.h"
 #include "coordinator/operator_calls.h"
 #include "net/io_thread.h"
 #include "protocol/text/migration_state.h"

@@ -11,6 +11,7 @@
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "net/http_request.h"
+#include "protocol/log_point.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -60,41 +61,89 @@ std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, HttpMethod
 
 }  // namespace
 
-OperatorCalls::OperatorCalls(const Clock& clock, ClusterCalls& calls, Key key)
-    : clock_(clock), calls_(calls), key_(EnvironmentKeyOr(std::move(key))) {}
+OperatorCalls::OperatorCalls(const Clock& clock, ClusterCalls& calls, ClusterRecords& records,
+                             Key key)
+    : clock_(clock), calls_(calls), records_(records), key_(EnvironmentKeyOr(std::move(key))) {}
 
 void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::string_view path,
                          RestParameters parameters, Text done, const Text& failed) {
-  const auto on_response = [cluster, done = std::move(done), failed](const HttpResult& response) {
-    response.status == kHttpOk ? done(response.body)
-                               : failed("cluster " + cluster + ": " + ErrorMessage(response.body));
+  const auto fail_if_waiting = [this, cluster, failed] {
+    const bool waits = !clearances_[cluster].is_allowed;
+    if (waits) {
+      failed("cluster " + cluster + " has not been reconciled");
+    }
+    return waits;
   };
-  if (!TrySend(cluster, method, path, std::move(parameters), on_response)) {
-    failed("no operator key is available");
+  if (!HasKey()) {
+    return failed("no operator key is available");
   }
+  if (fail_if_waiting()) {
+    return;
+  }
+  Call(cluster, method, path, std::move(parameters),
+       [cluster, done = std::move(done), failed, fail_if_waiting](const HttpResult& response) {
+         if (response.status != kHttpOk) {
+           failed("cluster " + cluster + ": " + ErrorMessage(response.body));
+         } else if (!fail_if_waiting()) {
+           done(response.body);
+         }
+       });
 }
 
-bool OperatorCalls::TrySend(const std::string& cluster, HttpMethod method, std::string_view path,
-                            RestParameters parameters, ClusterCalls::Done done) {
-  const auto key = key_();
+void OperatorCalls::Call(const std::string& cluster, HttpMethod method, std::string_view path,
+                         RestParameters parameters, const ClusterCalls::Done& done) {
+  const auto key = MaySend() ? key_() : std::nullopt;
   if (!key) {
-    return false;
+    return done({.status = kHttpUnavailable,
+                 .body = R"({"msg":"The Coordinator has no operator key."})",
+                 .headers = {}});
   }
   parameters.Add("recvWindow", std::uint64_t{kRecvWindowMs});
   parameters.Add("timestamp", static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));
   auto without_route = SignedByOperator(*key, method, path, parameters.text());
   AddSignedRoute(parameters, method, path);
-  calls_.Send(cluster, ClusterCalls::Recipient::kLeader,
-              SignedByOperator(*key, method, path, parameters.text()),
-              [this, cluster, without_route = std::move(without_route),
-               done = std::move(done)](HttpResult response) {
-                if (MayNotKnowSignedRoute(response.status, response.body)) {
-                  calls_.Send(cluster, ClusterCalls::Recipient::kLeader, without_route, done);
-                } else {
-                  done(std::move(response));
-                }
-              });
-  return true;
+  const ClusterRecord* const record = records_.Find(cluster);
+  const bool has_point = record != nullptr && !record->point.empty();
+  calls_.Send(
+      cluster, ClusterCalls::Recipient::kLeader,
+      SignedByOperator(*key, method, path, parameters.text()),
+      [this, cluster, method, without_route = std::move(without_route), done](HttpResult response) {
+        if (MayNotKnowSignedRoute(response.status, response.body)) {
+          calls_.Send(cluster, ClusterCalls::Recipient::kLeader, without_route, done);
+        } else {
+          Witness(cluster, method, response);
+          done(std::move(response));
+        }
+      },
+      {.name = kPointHeader, .value = has_point ? record->point : std::string(kNoPoint)});
+}
+
+void OperatorCalls::AllowRelay(const std::string& cluster, std::uint64_t timeline,
+                               bool is_allowed) {
+  clearances_[cluster] = {.timeline = std::to_string(timeline), .is_allowed = is_allowed};
+}
+
+void OperatorCalls::Witness(const std::string& cluster, HttpMethod method,
+                            const HttpResult& response) {
+  const auto point = LogPoint::Parse(response.Header(kPointHeader));
+  if (!point || point->run == 0) {
+    return;
+  }
+  if (Clearance& clearance = clearances_[cluster];
+      clearance.timeline != response.Header(kTimelineHeader)) {
+    clearance.is_allowed = false;
+  }
+  records_.Add(cluster);
+  if (ClusterRecord* const record = records_.Find(cluster)) {
+    const LogPoint last = LogPoint::Parse(record->point).value_or(LogPoint());
+    if (point->run != last.run || point->position > last.position) {
+      record->point = point->ToText();
+    }
+    // If the store is in this cluster's log, saving every point would itself make new ones.
+    if (point->run != last.run || method != HttpMethod::kGet) {
+      records_.Save(cluster);
+    }
+  }
 }
 
 }  // namespace lockstep

@@ -39,6 +39,7 @@ std::string ToJson(const QueuedAction& action) {
       json.Field("value", parameter.second);
     });
     json.Field("request", action.request);
+    json.Field("ordered", action.is_ordered);
     json.Field("nonce", action.nonce);
     json.ObjectsField("outcomes", action.outcomes, [&](const ClusterOutcome& outcome) {
       json.Field("cluster", outcome.cluster);
@@ -62,6 +63,7 @@ Result<QueuedAction> ParseQueuedAction(std::string_view text) {
     reader.ForEach("parameters",
                    [&](JsonReader& one) { to.parameters[one.Text("name")] = one.Text("value"); });
     to.request = reader.Text("request");
+    to.is_ordered = reader.Flag("ordered");
     to.nonce = reader.Text("nonce");
     reader.ForEach("outcomes", [&](JsonReader& one) {
       const auto* const state = std::ranges::find(kDeliveryStates, one.Text("state"));

@@ -36,7 +36,14 @@ struct QueuedAction {
   std::string request = {};  // the same for duplicates of the operator's request
   std::string nonce = {};    // lets a cluster recognize a second delivery
   std::vector<ClusterOutcome> outcomes = {};
+  // No earlier action has this time or a later one. False if an older version wrote the record.
+  bool is_ordered = false;
 
+  // What a cluster logs once it has executed the action; 0: nothing. It is the time, because a
+  // restored queue reuses its numbers.
+  [[nodiscard]] std::uint64_t Mark() const {
+    return is_ordered ? static_cast<std::uint64_t>(time_ms) : 0;
+  }
   [[nodiscard]] bool IsFreeze() const;
   [[nodiscard]] bool HasOutcome(DeliveryState state) const;
 };

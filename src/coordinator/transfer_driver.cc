@@ -13,7 +13,8 @@ constexpr std::size_t kMaxTransfers = 150;  // a node accepts bodies of up to 64
 
 }  // namespace
 
-TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls) : calls_(calls) {
+TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls, ClusterWitness& witness)
+    : calls_(calls), witness_(witness) {
   if (calls_.MaySend()) {
     loop.Every(kTransferInterval, [this] { PollAll(); });
   }
@@ -104,6 +105,10 @@ void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferR
   std::string credited;
   std::string rejected;
   for (const TransferResult& result : results) {
+    if (result.state == "CONFLICT") {
+      witness_.OnConflict(batch.source);
+      break;
+    }
     if (result.state == "CREDITED" || result.state == "REFUSED") {
       std::string& list = result.state == "CREDITED" ? credited : rejected;
       list.append(list.empty() ? "" : ",").append(std::to_string(result.number));

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "coordinator/cluster_witness.h"
 #include "coordinator/operator_calls.h"
 #include "net/io_thread.h"
 #include "protocol/text/transfer_list.h"
@@ -24,7 +25,7 @@ namespace lockstep {
 class TransferDriver {
  public:
   // Without an operator key, transfers stay open.
-  TransferDriver(IoThread& loop, OperatorCalls& calls);
+  TransferDriver(IoThread& loop, OperatorCalls& calls, ClusterWitness& witness);
 
   void Follow(const PartitionMap& map);
 
@@ -44,6 +45,7 @@ class TransferDriver {
   void OnDelivered(const Batch& batch, const std::vector<TransferResult>& results);
 
   OperatorCalls& calls_;
+  ClusterWitness& witness_;
   std::vector<std::string> clusters_;
   std::set<std::string> polling_;                              // sources with a poll in flight
   std::set<std::pair<std::string, std::string>> in_progress_;  // source and target

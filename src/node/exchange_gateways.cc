@@ -179,6 +179,7 @@ Status ExchangeProcess::AddWebRoutes(std::vector<WebRoute>& routes) {
       partition_.MakeCoordinator({.keys = keys_->store(),
                                   .audit = *audit_,
                                   .loop = first_trading_loop(),
+                                  .metrics = metrics_,
                                   .operator_key = [this] { return keys_->OperatorKey(); }}));
   std::ranges::move(coordinator, std::back_inserter(routes));
   std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));

@@ -166,14 +166,9 @@ Status ExchangeProcess::MakeDevKeys(const AccountNumbers& absent) {
 }
 
 PartitionCluster ExchangeProcess::OwnCluster() const {
-  const std::string http = WithPort(config_.http_address, web_->port());
-  const bool is_secure = !config_.tls.empty();
-  return {
-      .name = config_.coordinator.cluster,
-      .nodes = {{.node = 0,
-                 .rest = (is_secure ? "https://" : "http://") + http,
-                 .web_socket = (is_secure ? "wss://" : "ws://") + http,
-                 .sbe = (is_secure ? "tls://" : "") + WithPort(config_.sbe_address, sbe_.port())}}};
+  return {.name = config_.coordinator.cluster,
+          .nodes = {NodeAt(0, WithPort(config_.http_address, web_->port()),
+                           WithPort(config_.sbe_address, sbe_.port()), !config_.tls.empty())}};
 }
 
 void ExchangeProcess::HandleQuery(std::span<const std::byte> query) {

@@ -1,5 +1,7 @@
 #include "node/node_partition.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/logging.h"
@@ -8,17 +10,48 @@
 #include "store/open_store.h"
 
 namespace lockstep {
+namespace {
+
+// A Coordinator rejects the entry of an invalid address.
+PartitionNode MapEntryOf(const ClusterMember& member, bool has_tls) {
+  const Address http = ParseAddress(member.rest).value_or(Address());
+  return NodeAt(member.id, http.HostAndPort(),
+                ParseAddress(member.sbe).value_or(Address()).HostAndPort(),
+                http.scheme.empty() ? has_tls : http.IsSecure());
+}
+
+NodeSite SiteOf(const ExchangeConfig& config) {
+  NodeSite site;
+  if (config.is_standby) {
+    return site;
+  }
+  for (const ClusterMember& member : config.members) {
+    site.members.push_back(MapEntryOf(member, !config.tls.empty()));
+  }
+  if (const auto& standby = config.standby) {
+    site.standby = MapEntryOf(*standby, !config.tls.empty()).rest;
+  }
+  return site;
+}
+
+}  // namespace
 
 NodePartition::NodePartition(const ExchangeConfig& config, const Clock& clock)
     : config_(config.coordinator),
       directory_(config.data_directory),
       begin_anew_(config.begin_anew),
       clock_(clock),
-      view_(config_.service.empty() ? nullptr : std::make_unique<PartitionView>(config_.cluster)) {}
+      view_(config_.service.empty() ? nullptr : std::make_unique<PartitionView>(config_.cluster)),
+      map_handler_(view_ == nullptr ? nullptr
+                                    : std::make_unique<NodeMapHandler>(*view_, SiteOf(config))) {}
 
 Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
+  std::vector<WebRoute> routes;
+  if (map_handler_ != nullptr) {
+    routes.push_back({.path = kNodeMapPath, .http = map_handler_.get(), .always_serves = true});
+  }
   if (config_.service != CoordinatorConfig::kEmbedded) {
-    return std::vector<WebRoute>();
+    return routes;
   }
   const StoreLocation place{.directory = directory_,
                             .file = data_part::kCoordinatorStore.name,
@@ -33,7 +66,9 @@ Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
                                                               .store = *store_,
                                                               .operator_key = host.operator_key});
   LOCKSTEP_RETURN_IF_ERROR(coordinator_->Start());
-  return coordinator_->Routes();
+  coordinator_->AddMetrics(host.metrics);
+  std::ranges::move(coordinator_->Routes(), std::back_inserter(routes));
+  return routes;
 }
 
 Status NodePartition::Follow(const std::string& own_http) {
@@ -68,7 +103,11 @@ void NodePartition::Begin(const PartitionCluster& own,
                       .id = id.value(),
                       .cluster = own.name});
   }
-  coordinator_->Begin(own, std::move(placed));
+  if (const auto cached = view_->state();
+      cached && cached->map().FindCluster(own.name) != nullptr) {
+    coordinator_->Offer(cached->map());
+  }
+  coordinator_->Begin(own, placed);
 }
 
 void NodePartition::Stop() {

@@ -17,7 +17,9 @@
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "coordinator/coordinator.h"
+#include "coordinator/map/node_map.h"
 #include "net/io_thread.h"
+#include "net/web/metrics.h"
 #include "net/web/route_table.h"
 #include "node/config/exchange_config.h"
 #include "protocol/reference_data.h"
@@ -38,12 +40,13 @@ class NodePartition {
   // Returns null if this cluster serves all symbols.
   [[nodiscard]] PartitionView* view() const { return view_.get(); }
 
-  // MakeCoordinator returns the routes of an embedded Coordinator, or none if the Coordinator runs
-  // elsewhere. Call it before the loop starts.
+  // MakeCoordinator returns the routes of an embedded Coordinator, if any, and the route at which
+  // Coordinators read this node's map. Call it before the loop starts.
   struct Host {
     const KeyStore& keys;
     AuditLog& audit;
     IoThread& loop;
+    Metrics& metrics;
     OperatorCalls::Key operator_key;
   };
   [[nodiscard]] Result<std::vector<WebRoute>> MakeCoordinator(const Host& host);
@@ -60,6 +63,7 @@ class NodePartition {
   const bool begin_anew_;
   const Clock& clock_;
   std::unique_ptr<PartitionView> view_;
+  std::unique_ptr<NodeMapHandler> map_handler_;
   std::unique_ptr<RecordStore> store_;
   std::unique_ptr<Coordinator> coordinator_;  // null unless embedded
   std::unique_ptr<PartitionFollower> follower_;

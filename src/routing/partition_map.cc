@@ -106,6 +106,14 @@ PartitionNode ReadNode(JsonReader& reader) {
 
 }  // namespace
 
+PartitionNode NodeAt(std::int32_t node, const std::string& http, const std::string& sbe,
+                     bool is_secure) {
+  return {.node = node,
+          .rest = (is_secure ? "https://" : "http://") + http,
+          .web_socket = (is_secure ? "wss://" : "ws://") + http,
+          .sbe = (is_secure ? "tls://" : "") + sbe};
+}
+
 const PartitionCluster* PartitionMap::FindCluster(std::string_view name) const {
   const auto found = std::ranges::find(clusters, name, &PartitionCluster::name);
   return found == clusters.end() ? nullptr : &*found;

@@ -26,6 +26,10 @@ struct PartitionNode {
   friend bool operator==(const PartitionNode&, const PartitionNode&) = default;
 };
 
+// `http` and `sbe` are "host:port".
+[[nodiscard]] PartitionNode NodeAt(std::int32_t node, const std::string& http,
+                                   const std::string& sbe, bool is_secure);
+
 struct PartitionCluster {
   std::string name;  // 1 to 32 characters of A-Z a-z 0-9 _ - .
   std::vector<PartitionNode> nodes;

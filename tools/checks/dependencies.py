@@ -52,7 +52,7 @@ LIBRARIES = {
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
     "relay": "net protocol routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
-    "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay",
+    "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay reconciliation",
     "backup": "net protocol client",
     "log_replay": "protocol engine sequencer sequencer/journal sequencer/aeron history backup",
     "planning": "net/web protocol engine",
@@ -64,7 +64,7 @@ LIBRARIES = {
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup log_replay planning tables traffic feeder demo liabilities liabilities/cut node",
+            "auth_service backup log_replay planning tables traffic feeder demo liabilities liabilities/cut reconciliation coordinator node",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.
@@ -84,6 +84,7 @@ LAYERS = {
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "witness|actions .",
     "auth_service": "credentials . http",
+    "coordinator": "map|procedures .",
     "traffic": ". replay",
     "backup": ". shipping store",
     "demo": ". custody|launch",

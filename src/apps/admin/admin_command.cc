@@ -10,6 +10,7 @@
 
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_text.h"
+#include "apps/admin/procedure_commands.h"
 #include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "audit/audit_file.h"
@@ -100,6 +101,7 @@ void AddAdminCommand(CLI::App& root, int& exit_code) {
   AddCustomerSubcommands(build);
   AddCustodySubcommands(build);
   AddLedgerSubcommands(build);
+  AddReconcileCommand(build);
   AddAdminKeyCommands(build);
   AddAuditCommands(build);
 }

@@ -20,7 +20,8 @@ constexpr int kMaxPageAttempts = 3;  // a second apart, which outlasts an electi
 constexpr unsigned kStatusNotFound = 404;
 constexpr unsigned kStatusRateLimited = 429;
 
-// Returns whether the response was a 429.
+}  // namespace
+
 bool WaitIfRateLimited(const Result<RestResponse>& response) {
   if (!response || response->status != kStatusRateLimited) {
     return false;
@@ -30,8 +31,6 @@ bool WaitIfRateLimited(const Result<RestResponse>& response) {
   std::this_thread::sleep_for(std::chrono::seconds(wait_s));
   return true;
 }
-
-}  // namespace
 
 std::string AdminVenue::Path(std::string_view admin_path) const {
   return is_coordinator
@@ -74,7 +73,7 @@ Result<AdminVenue> FindAdminVenue(OperatorClient& client) {
   if (map->clusters.empty()) {
     return Error(StatusCode::kNotFound, "the Coordinator's map has no clusters");
   }
-  AdminVenue venue{.is_coordinator = true, .clusters = {}};
+  AdminVenue venue{.is_coordinator = true, .clusters = {}, .map = *map};
   for (const PartitionCluster& cluster : map->clusters) {
     venue.clusters.push_back(cluster.name);
   }

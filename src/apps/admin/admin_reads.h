@@ -11,6 +11,7 @@
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "routing/partition_map.h"
 
 namespace lockstep {
 
@@ -18,6 +19,7 @@ namespace lockstep {
 struct AdminVenue {
   bool is_coordinator = false;
   std::vector<std::string> clusters = {""};  // without a Coordinator, one empty name
+  PartitionMap map = {};
 
   // "/admin/v1/funds" becomes "/coordinator/v1/funds" at a Coordinator.
   [[nodiscard]] std::string Path(std::string_view admin_path) const;
@@ -27,6 +29,8 @@ struct AdminVenue {
 // Reads one page of a long result. Also waits out a brief outage.
 [[nodiscard]] Result<RestResponse> ReadAdminPage(OperatorClient& client, std::string_view path,
                                                  const RestParameters& parameters);
+// Returns whether the response was a 429.
+bool WaitIfRateLimited(const Result<RestResponse>& response);
 // Turns any response but 200 into an error with the server's message.
 [[nodiscard]] Result<RestResponse> RequireOk(Result<RestResponse> response);
 

@@ -2,6 +2,7 @@
 #include <CLI/CLI.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_text.h"
 #include "apps/admin/migration_client.h"
+#include "apps/admin/procedure_commands.h"
 #include "base/status.h"
 #include "client/rest/rest_request.h"
 #include "net/address.h"
@@ -33,7 +35,8 @@ MigrationContext ToMigrationContext(const SharedAdminArguments& arguments) {
 
 // Adds the arguments of a migration command: what to migrate, and the target cluster.
 void AddMigration(const AdminBuilder& build, CLI::App& command, const char* name_help,
-                  int (*run)(const MigrationContext&, const std::string&, const std::string&)) {
+                  const std::function<int(const MigrationContext&, const std::string&,
+                                          const std::string&)>& run) {
   const SharedAdminArguments& arguments = build.arguments();
   const auto names = std::make_shared<std::pair<std::string, std::string>>();
   command.add_option("name", names->first, name_help)->required();
@@ -59,11 +62,8 @@ Result<std::string> NodesJson(const std::vector<std::string>& addresses) {
                                            "127.0.0.1:8080/127.0.0.1:9001: " +
                                            sbe.error().message());
     }
-    const std::string place = http.HostAndPort();
-    nodes.push_back({.node = static_cast<std::int32_t>(nodes.size()),
-                     .rest = (http.IsSecure() ? "https://" : "http://") + place,
-                     .web_socket = (http.IsSecure() ? "wss://" : "ws://") + place,
-                     .sbe = (http.IsSecure() ? "tls://" : "") + sbe->HostAndPort()});
+    nodes.push_back(NodeAt(static_cast<std::int32_t>(nodes.size()), http.HostAndPort(),
+                           sbe->HostAndPort(), http.IsSecure()));
   }
   return ToJson(nodes);
 }
@@ -108,13 +108,24 @@ void AddClusterSubcommands(const AdminBuilder& build) {
     arguments->parameters.emplace_back("nodes", *json);
   });
   build.Sends(set, RestMethod::kPut, "/coordinator/v1/cluster");
-  CLI::App& remove = *cluster.add_subcommand("remove", "Remove a cluster that owns no market");
+  CLI::App& remove =
+      *cluster.add_subcommand("remove", "Remove a cluster that owns no market and holds no funds");
   build.Argument(remove, "name", "cluster", "Cluster name, e.g. A");
+  remove.add_flag_callback(
+      "--abandon", [arguments] { arguments->parameters.emplace_back("abandon", "true"); },
+      "Give up the customers' funds and open transfers of a cluster that is gone for good");
   build.Sends(remove, RestMethod::kDelete, "/coordinator/v1/cluster");
-  AddMigration(
-      build,
-      *cluster.add_subcommand("drain", "Migrate all of a cluster's markets to another cluster"),
-      "Cluster name, e.g. A", DrainCluster);
+  CLI::App& drain =
+      *cluster.add_subcommand("drain", "Migrate all of a cluster's markets to another cluster");
+  const CLI::Option* const funds =
+      drain.add_flag("--funds")->description("Also transfer all free balances to that cluster");
+  AddMigration(build, drain, "Cluster name, e.g. A",
+               [arguments, funds](const MigrationContext& context, const std::string& from,
+                                  const std::string& to) {
+                 const int code = DrainCluster(context, from, to);
+                 return code == 0 && funds->as<bool>() ? MoveFreeBalances(*arguments, from, to)
+                                                       : code;
+               });
   CLI::App& custody = *cluster.add_subcommand(
       "custody", "Name the cluster for deposits and withdrawals; this cannot be changed");
   build.Argument(custody, "name", "cluster", "Cluster name, e.g. A");

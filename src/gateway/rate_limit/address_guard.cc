@@ -17,8 +17,9 @@ namespace {
 // Nodes, edges and Coordinators use these paths, and must keep working when they share an address
 // with a banned client. The requests are cheap to serve, and all except the status are sealed or
 // signed.
-constexpr std::array<std::string_view, 5> kInternalPaths = {
-    "/cluster", "/coordinator", "/auth/v1/feed", "/admin/v1/moves", "/admin/v1/transfers"};
+constexpr std::array<std::string_view, 6> kInternalPaths = {
+    "/cluster",        "/coordinator",        "/auth/v1/feed",
+    "/admin/v1/moves", "/admin/v1/transfers", "/admin/v1/timeline"};
 constexpr std::array<std::string_view, 7> kSelfChargingPaths = {
     "/api", "/sapi", "/fapi", "/futures", "/dapi", "/ws-api", "/ws-fapi"};
 constexpr std::array<std::string_view, 7> kWeightlessPaths = {

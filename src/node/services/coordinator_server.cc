@@ -78,6 +78,7 @@ Status CoordinatorServer::Run() {
                                 .auth_service = config_.auth.service});
   LOCKSTEP_RETURN_IF_ERROR(coordinator_->Start());
   keys_->AddMetrics(metrics_);
+  coordinator_->AddMetrics(metrics_);
   std::vector<WebRoute> routes = coordinator_->Routes();
   std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));
   routes.push_back({.path = "/admin", .http = &coordinator_->admin()});

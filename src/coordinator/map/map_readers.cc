@@ -1,4 +1,4 @@
-#include "coordinator/map_readers.h"
+#include "coordinator/map/map_readers.h"
 
 #include <algorithm>
 #include <chrono>

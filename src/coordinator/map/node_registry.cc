@@ -1,4 +1,4 @@
-#include "coordinator/node_registry.h"
+#include "coordinator/map/node_registry.h"
 
 #include <algorithm>
 #include <chrono>

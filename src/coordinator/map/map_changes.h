@@ -15,7 +15,8 @@ namespace lockstep {
 
 // Adds a cluster, or replaces the addresses of an existing one. kInvalidArgument.
 [[nodiscard]] Status SetCluster(PartitionMap& map, const PartitionCluster& cluster);
-// kNotFound; kAlreadyExists: the cluster still owns symbols, or is the custody cluster.
+// kNotFound; kAlreadyExists: the cluster still owns symbols, or is the custody cluster;
+// kInvalidArgument: it takes part in a migration.
 [[nodiscard]] Status RemoveCluster(PartitionMap& map, std::string_view name);
 // Names the custody cluster permanently: only its log knows which deposits have been credited.
 // kInvalidArgument; kAlreadyExists: another cluster has been named.
@@ -41,5 +42,17 @@ namespace lockstep {
 [[nodiscard]] Status SettleMigration(PartitionMap& map, const ListedMigration& migration);
 [[nodiscard]] Status RenumberMigration(PartitionMap& map, const ListedMigration& migration,
                                        std::uint64_t number);
+// Records what a reconciliation has found in the logs: `cluster` owns the symbol, and every
+// migration up to `number` is over. kNotFound; kInvalidArgument.
+[[nodiscard]] Status SetOwner(PartitionMap& map, std::string_view symbol,
+                              const std::string& cluster, std::uint64_t number);
+
+// Whether `theirs`, which a node of `cluster` has cached, can be a later map of the same exchange.
+// A cluster that joins may still have the map of its former Coordinator.
+[[nodiscard]] bool MayDescendFrom(const PartitionMap& theirs, const PartitionMap& ours,
+                                  std::string_view cluster);
+// Joins two maps that were changed independently: adds the clusters and symbols that only `other`
+// has, and takes its later migrations. In any other conflict, `map` wins.
+void MergeFork(PartitionMap& map, const PartitionMap& other);
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
 // A long poll for the map returns when the map changes or the wait times out.
-#include "coordinator/map_readers.h"
+#include "coordinator/map/map_readers.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "base/clock.h"
-#include "coordinator/map_keeper.h"
-#include "coordinator/node_registry.h"
+#include "coordinator/map/map_keeper.h"
+#include "coordinator/map/node_registry.h"
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
@@ -53,7 +53,7 @@ class MapReadersTest : public ::testing::Test {
   SystemClock clock_;
   IoThread loop_;
   HttpClient client_{loop_};
-  MapKeeper keeper_{*store_, loop_, [] {}};
+  MapKeeper keeper_{*store_, loop_, clock_, [] {}};
   NodeRegistry registry_{loop_, client_, clock_, [] {}};
   MapReaders readers_{loop_, clock_, keeper_, registry_};
 };

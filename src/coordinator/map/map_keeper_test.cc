@@ -1,4 +1,6 @@
 // The rules for map changes, and two map keepers that share a store.
+#include "coordinator/map/map_keeper.h"
+
 #include <gtest/gtest.h>
 
 #include <future>
@@ -6,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "coordinator/map_changes.h"
-#include "coordinator/map_keeper.h"
+#include "base/clock.h"
+#include "coordinator/map/map_changes.h"
 #include "store/record_store.h"
 #include "store/sqlite_store.h"
 #include "testing/support/temporary_directory.h"
@@ -48,12 +50,33 @@ TEST(MapChanges, SymbolHasOneOwner) {
   EXPECT_TRUE(RemoveCluster(map, "A").ok());
 }
 
+TEST(MapChanges, AMigrationKeepsItsClustersInTheMapUntilItIsSettled) {
+  PartitionMap map{.clusters = {Cluster("A"), Cluster("B", "8090")},
+                   .symbols = {Symbol("BTCUSDT", 1, "A")}};
+  ASSERT_TRUE(BeginMigration(map, "BTCUSDT", "B").ok());
+  EXPECT_FALSE(RemoveCluster(map, "B").ok());
+  EXPECT_FALSE(SetOwner(map, "BTCUSDT", "C", 4).ok());
+  ASSERT_TRUE(SetOwner(map, "BTCUSDT", "A", 4).ok());
+  EXPECT_EQ(map.migrations.front().number, 4U);
+  EXPECT_TRUE(RemoveCluster(map, "B").ok());
+}
+
+TEST(MapChanges, TheMapOfAJoiningClustersFormerCoordinatorIsForeign) {
+  const PartitionMap ours{
+      .epoch = 2, .clusters = {Cluster("A")}, .symbols = {Symbol("BTCUSDT", 1, "A")}};
+  PartitionMap theirs{.epoch = 9, .clusters = {Cluster("B", "8090")}, .symbols = {}};
+  EXPECT_FALSE(MayDescendFrom(theirs, ours, "B"));
+  theirs.clusters.push_back(Cluster("A"));
+  EXPECT_TRUE(MayDescendFrom(theirs, ours, "B"));
+  EXPECT_FALSE(MayDescendFrom(theirs, ours, "C"));
+}
+
 class MapKeeperTest : public ::testing::Test {
  protected:
   // The parts of one Coordinator: a connection to the store and a loop.
   struct Keeper {
     explicit Keeper(const std::string& path)
-        : store(std::move(*SqliteStore::Open(path))), keeper(*store, loop, [this] {
+        : store(std::move(*SqliteStore::Open(path))), keeper(*store, loop, clock, [this] {
             if (keeper.map().epoch >= wanted && wanted != 0) {
               wanted = 0;
               seen.set_value();
@@ -75,6 +98,7 @@ class MapKeeperTest : public ::testing::Test {
     }
 
     std::unique_ptr<SqliteStore> store;
+    SystemClock clock;
     IoThread loop;
     std::uint64_t wanted = 0;
     std::promise<void> seen;
@@ -99,7 +123,7 @@ TEST_F(MapKeeperTest, EachChangeGetsAnEpochAndSurvivesARestart) {
   EXPECT_EQ(again.keeper.map().clusters, std::vector{Cluster("A", "8090")});
 }
 
-TEST_F(MapKeeperTest, EpochsKeepIncreasingAfterTheStoreIsRolledBack) {
+TEST_F(MapKeeperTest, AStoreThatGoesBackLosesNothingAndTheEpochJumps) {
   Keeper one(path_);
   one.loop.Start();
   ASSERT_EQ(one.Apply(Cluster("A")).value_or(0), 1U);
@@ -111,10 +135,25 @@ TEST_F(MapKeeperTest, EpochsKeepIncreasingAfterTheStoreIsRolledBack) {
   const RecordWrite back{
       .name = "partition-map", .value = (*old)->value, .expected_version = (*newest)->version};
   ASSERT_TRUE(one.store->Commit(std::span(&back, 1)).ok());
-  // Readers would ignore a second map with epoch 2.
-  EXPECT_EQ(one.Apply(Cluster("C", "8070")).value_or(0), 3U);
+  EXPECT_GT(one.Apply(Cluster("C", "8070")).value_or(0), 1'000'000U);
   one.loop.Stop();
-  EXPECT_EQ(one.keeper.map().clusters, (std::vector{Cluster("A"), Cluster("C", "8070")}));
+  EXPECT_EQ(one.keeper.map().clusters,
+            (std::vector{Cluster("A"), Cluster("B", "8090"), Cluster("C", "8070")}));
+}
+
+TEST_F(MapKeeperTest, ANodesNewerMapIsAdoptedOrMergedWithTheChangesSince) {
+  Keeper one(path_);
+  one.loop.Start();
+  PartitionMap cached{.epoch = 7, .clusters = {Cluster("A")}, .symbols = {}};
+  one.keeper.Offer(cached);
+  EXPECT_EQ(one.Apply(Cluster("A")).value_or(0), 7U);
+  cached.epoch = one.Apply(Cluster("B", "8090")).value_or(0);
+  cached.symbols = {Symbol("BTCUSDT", 1, "A")};
+  one.keeper.Offer(cached);
+  EXPECT_GT(one.Apply(Cluster("A")).value_or(0), cached.epoch);
+  one.loop.Stop();
+  EXPECT_EQ(one.keeper.map().clusters.size(), 2U);
+  EXPECT_EQ(one.keeper.map().symbols, cached.symbols);
 }
 
 TEST_F(MapKeeperTest, TwoKeepersOnOneStoreSeeAllOfEachOthersChanges) {

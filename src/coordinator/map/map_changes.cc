@@ -1,4 +1,4 @@
-#include "coordinator/map_changes.h"
+#include "coordinator/map/map_changes.h"
 
 #include <algorithm>
 #include <string>
@@ -54,8 +54,9 @@ Status RemoveCluster(PartitionMap& map, std::string_view name) {
     return {StatusCode::kAlreadyExists,
             "cluster " + std::string(name) + " still owns " + owned->symbol};
   }
-  std::erase_if(map.clusters, [name](const PartitionCluster& one) { return one.name == name; });
-  return Status::Ok();
+  PartitionMap changed = map;
+  std::erase_if(changed.clusters, [name](const PartitionCluster& one) { return one.name == name; });
+  return Adopt(map, std::move(changed));
 }
 
 Status SetCustodyCluster(PartitionMap& map, std::string_view name) {
@@ -168,6 +169,67 @@ Status RenumberMigration(PartitionMap& map, const ListedMigration& migration,
     known->number = number;
   }
   return Status::Ok();
+}
+
+Status SetOwner(PartitionMap& map, std::string_view symbol, const std::string& cluster,
+                std::uint64_t number) {
+  PartitionMap changed = map;
+  const auto placed = std::ranges::find(changed.symbols, symbol, &PlacedSymbol::symbol);
+  if (placed == changed.symbols.end()) {
+    return {StatusCode::kNotFound, "no cluster owns a symbol " + std::string(symbol)};
+  }
+  if (number != 0 && changed.FindMigration(symbol) == nullptr) {
+    changed.migrations.push_back(
+        {.symbol = placed->symbol, .from = placed->cluster, .to = cluster, .reason = {}});
+  }
+  placed->cluster = cluster;
+  if (const auto last = std::ranges::find(changed.migrations, symbol, &ListedMigration::symbol);
+      last != changed.migrations.end()) {
+    last->number = std::max(last->number, number);
+    last->phase = MigrationPhase::kSettled;
+    last->is_aborted = last->to != cluster;
+    last->reason = last->is_aborted ? "ended by a reconciliation" : "";
+  }
+  return Adopt(map, std::move(changed));
+}
+
+bool MayDescendFrom(const PartitionMap& theirs, const PartitionMap& ours,
+                    std::string_view cluster) {
+  constexpr std::uint64_t kMaxEpoch = std::uint64_t{1} << 52;  // JavaScript can still count on
+  if (theirs.epoch < ours.epoch || theirs.epoch > kMaxEpoch ||
+      theirs.FindCluster(cluster) == nullptr ||
+      (!ours.custody_cluster.empty() && theirs.FindCluster(ours.custody_cluster) == nullptr)) {
+    return false;
+  }
+  // A cluster leaves the map only after its symbols have migrated.
+  return std::ranges::all_of(ours.symbols, [&](const PlacedSymbol& symbol) {
+    return theirs.FindCluster(symbol.cluster) != nullptr ||
+           theirs.FindMigration(symbol.symbol) != nullptr;
+  });
+}
+
+void MergeFork(PartitionMap& map, const PartitionMap& other) {
+  for (const PartitionCluster& cluster : other.clusters) {
+    if (map.FindCluster(cluster.name) == nullptr) {
+      static_cast<void>(SetCluster(map, cluster));
+    }
+  }
+  for (const PlacedSymbol& symbol : other.symbols) {
+    static_cast<void>(PlaceSymbol(map, symbol));
+    const ListedMigration* const own = map.FindMigration(symbol.symbol);
+    const ListedMigration* const later = other.FindMigration(symbol.symbol);
+    if (later != nullptr && (own == nullptr || own->number < later->number)) {
+      PartitionMap changed = map;
+      const auto is_same = [&](const auto& one) { return one.symbol == symbol.symbol; };
+      std::ranges::replace_if(changed.symbols, is_same, symbol);
+      std::erase_if(changed.migrations, is_same);
+      changed.migrations.push_back(*later);
+      static_cast<void>(Adopt(map, std::move(changed)));
+    }
+  }
+  if (map.custody_cluster.empty()) {
+    static_cast<void>(SetCustodyCluster(map, other.custody_cluster));
+  }
 }
 
 }  // namespace lockstep

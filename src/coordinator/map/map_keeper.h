@@ -4,20 +4,26 @@
 // second change is applied to the result of the first. One thread does all reads and writes, and
 // polls for other Coordinators' changes. While the store is failing, the in-memory map stays
 // unchanged and changes are rejected.
-// Threads: any thread may call Problem; the owner calls Start and Stop; the other methods run on
+//
+// If the store has gone back, the keeper writes the newest map that it knows into it. Some reader
+// may have a still newer one, so the next epoch then jumps to the wall time in milliseconds.
+// Threads: any thread may call Problem and Offer; the owner calls Start and Stop; the other methods run on
 // the loop.
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
 
+#include "base/clock.h"
 #include "base/status.h"
 #include "net/io_thread.h"
 #include "routing/partition_map.h"
@@ -35,7 +41,8 @@ class MapKeeper {
   using Done = std::function<void(const Result<std::uint64_t>&)>;
 
   // Calls `on_change` on the loop whenever the map has changed.
-  MapKeeper(RecordStore& store, IoThread& loop, std::function<void()> on_change);
+  MapKeeper(RecordStore& store, IoThread& loop, const Clock& clock,
+            std::function<void()> on_change);
   ~MapKeeper() { Stop(); }
   MapKeeper(const MapKeeper&) = delete;
   MapKeeper& operator=(const MapKeeper&) = delete;
@@ -46,6 +53,10 @@ class MapKeeper {
 
   [[nodiscard]] const PartitionMap& map() const { return map_; }
   void Apply(Change change, Done done);
+  // Adopts a node's map before the next change, unless the store has it or a newer one.
+  void Offer(const PartitionMap& map);
+  // No cluster has a map that was not offered. If a jump is due, it need not wait for a change.
+  void OnAllClustersAsked();
 
   // Why the store cannot be used now; Ok if it can.
   [[nodiscard]] Status Problem() const;
@@ -54,6 +65,10 @@ class MapKeeper {
   struct PendingChange {
     Change change;
     Done done;
+  };
+  struct Offered {
+    PartitionMap map;
+    bool may_be_fork;
   };
   struct Stored {
     PartitionMap map;
@@ -64,6 +79,11 @@ class MapKeeper {
   void Run();
   // Updates stored_, and parses the record only if it has changed.
   [[nodiscard]] Status Read();
+  // Reads the store, and restores there what it has lost.
+  [[nodiscard]] Status Refresh();
+  [[nodiscard]] Status Restore(const PartitionMap& known, bool may_be_fork);
+  [[nodiscard]] Status Write(const PartitionMap& map);
+  [[nodiscard]] std::uint64_t EpochAfter(std::uint64_t epoch, bool jumps) const;
   [[nodiscard]] Result<std::uint64_t> Commit(const Change& change);
   void Complete(Done done, Result<std::uint64_t> result);
   // Posts the map to the loop if it is newer than the last one posted.
@@ -71,14 +91,20 @@ class MapKeeper {
 
   RecordStore& store_;
   IoThread& loop_;
+  const Clock& clock_;
   const std::function<void()> on_change_;
-  PartitionMap map_;                   // loop thread only
-  std::uint64_t published_epoch_ = 0;  // keeper thread only
-  Stored stored_;                      // keeper thread only
+  PartitionMap map_;  // loop thread only
+  std::atomic<bool> is_jump_due_ = false;
+  // The map has changed since all clusters were last asked, so a node's map may be a fork of it.
+  std::atomic<bool> may_have_forked_ = false;
+  PartitionMap published_;      // keeper thread only
+  std::uint64_t timeline_ = 0;  // of the store; keeper thread only
+  Stored stored_;               // keeper thread only
 
   mutable std::mutex mutex_;  // guards the following members
   std::condition_variable wake_;
   std::deque<PendingChange> pending_;
+  std::optional<Offered> offered_;
   Status problem_;
   bool stop_ = false;
   std::thread thread_;

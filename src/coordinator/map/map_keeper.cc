@@ -1,4 +1,4 @@
-#include "coordinator/map_keeper.h"
+#include "coordinator/map/map_keeper.h"
 
 #include <algorithm>
 #include <chrono>
@@ -8,8 +8,12 @@
 #include <utility>
 #include <vector>
 
+#include "base/continuity_guards.h"
+#include "base/logging.h"
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
+#include "base/time_units.h"
+#include "coordinator/map/map_changes.h"
 
 namespace lockstep {
 namespace {
@@ -30,13 +34,14 @@ std::unexpected<Status> StoreUnavailable(const Status& problem) {
 
 }  // namespace
 
-MapKeeper::MapKeeper(RecordStore& store, IoThread& loop, std::function<void()> on_change)
-    : store_(store), loop_(loop), on_change_(std::move(on_change)) {}
+MapKeeper::MapKeeper(RecordStore& store, IoThread& loop, const Clock& clock,
+                     std::function<void()> on_change)
+    : store_(store), loop_(loop), clock_(clock), on_change_(std::move(on_change)) {}
 
 Status MapKeeper::Start() {
   LOCKSTEP_RETURN_IF_ERROR(Read());
   map_ = stored_.map;
-  published_epoch_ = map_.epoch;
+  published_ = map_;
   on_change_();
   thread_ = std::thread([this] { Run(); });
   return Status::Ok();
@@ -53,6 +58,25 @@ void MapKeeper::Apply(Change change, Done done) {
     pending_.push_back({.change = std::move(change), .done = std::move(done)});
   }
   wake_.notify_all();
+}
+
+void MapKeeper::Offer(const PartitionMap& map) {
+  const std::lock_guard lock(mutex_);
+  if (!offered_ || offered_->map.epoch < map.epoch) {
+    offered_ = Offered{.map = map, .may_be_fork = may_have_forked_};
+  }
+}
+
+void MapKeeper::OnAllClustersAsked() {
+  may_have_forked_ = false;
+  if (is_jump_due_) {
+    Apply(
+        [this](PartitionMap& map) {
+          map.epoch += is_jump_due_ && map.epoch != 0 ? 1U : 0U;
+          return Status::Ok();
+        },
+        [](const Result<std::uint64_t>&) {});
+  }
 }
 
 void MapKeeper::Complete(Done done, Result<std::uint64_t> result) {
@@ -74,7 +98,7 @@ void MapKeeper::Run() {
     for (PendingChange& one : pending) {
       Complete(std::move(one.done), Commit(one.change));
     }
-    const Status read = Read();
+    const Status read = Refresh();
     if (read.ok()) {
       Publish(stored_.map);
     }
@@ -106,9 +130,63 @@ Status MapKeeper::Read() {
   return Status::Ok();
 }
 
+Status MapKeeper::Refresh() {
+  LOCKSTEP_RETURN_IF_ERROR(Read());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto timeline, store_.Timeline());
+  if (std::exchange(timeline_, timeline) != timeline) {
+    is_jump_due_ = true;
+  }
+  LOCKSTEP_RETURN_IF_ERROR(Restore(published_, false));
+  std::unique_lock lock(mutex_);
+  const std::optional<Offered> offered = std::exchange(offered_, std::nullopt);
+  lock.unlock();
+  Status restored = offered ? Restore(offered->map, offered->may_be_fork) : Status::Ok();
+  if (!restored.ok()) {
+    lock.lock();
+    offered_ = offered;
+  }
+  return restored;
+}
+
+Status MapKeeper::Restore(const PartitionMap& known, bool may_be_fork) {
+  while (known.epoch >= stored_.map.epoch && known != stored_.map &&
+         HasGuard(ContinuityGuard::kAdoptNewerMap)) {
+    PartitionMap restored = known;
+    if (may_be_fork || known.epoch == stored_.map.epoch) {
+      // The stored map has the operators' latest changes.
+      restored = stored_.map;
+      MergeFork(restored, known);
+      restored.epoch = EpochAfter(known.epoch, true);
+    }
+    Status written = Write(restored);
+    if (written.ok()) {
+      is_jump_due_ = restored.epoch == known.epoch;
+      WriteLog(LogLevel::kWarning, "coordinator",
+               "the store had gone back to epoch " + std::to_string(stored_.map.epoch) +
+                   "; restored the map of epoch " + std::to_string(known.epoch));
+      Publish(restored);
+      may_have_forked_ = may_be_fork;
+    } else if (written.code() != StatusCode::kAlreadyExists) {
+      return written;
+    }
+    LOCKSTEP_RETURN_IF_ERROR(Read());
+  }
+  return Status::Ok();
+}
+
+Status MapKeeper::Write(const PartitionMap& map) {
+  const RecordWrite write{
+      .name = kRecord, .value = ToBytes(ToJson(map)), .expected_version = stored_.version};
+  return store_.Commit(std::span(&write, 1));
+}
+
+std::uint64_t MapKeeper::EpochAfter(std::uint64_t epoch, bool jumps) const {
+  return std::max(epoch + 1, static_cast<std::uint64_t>(jumps ? clock_.WallNs() / kNsPerMs : 0));
+}
+
 Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
   for (;;) {
-    if (const Status read = Read(); !read.ok()) {
+    if (const Status read = Refresh(); !read.ok()) {
       return StoreUnavailable(read);
     }
     PartitionMap changed = stored_.map;
@@ -116,12 +194,13 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
     if (changed == stored_.map) {
       return changed.epoch;
     }
-    // If the store was restored from a backup, skip the epochs that readers have already seen.
-    changed.epoch = std::max(changed.epoch, published_epoch_) + 1;
-    const RecordWrite write{
-        .name = kRecord, .value = ToBytes(ToJson(changed)), .expected_version = stored_.version};
-    const Status committed = store_.Commit(std::span(&write, 1));
+    const bool jumps = is_jump_due_;
+    changed.epoch = EpochAfter(changed.epoch, jumps);
+    const Status committed = Write(changed);
     if (committed.ok()) {
+      if (jumps) {
+        is_jump_due_ = false;
+      }
       Publish(changed);
       return changed.epoch;
     }
@@ -134,10 +213,11 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
 }
 
 void MapKeeper::Publish(const PartitionMap& map) {
-  if (map.epoch <= published_epoch_) {
+  if (map.epoch <= published_.epoch) {
     return;
   }
-  published_epoch_ = map.epoch;
+  may_have_forked_ = true;
+  published_ = map;
   loop_.Post([this, map] {
     map_ = map;
     on_change_();

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "coordinator/map_keeper.h"
-#include "coordinator/node_registry.h"
+#include "coordinator/map/map_keeper.h"
+#include "coordinator/map/node_registry.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 

@@ -1,0 +1,144 @@
+#include "apps/admin/custody_record_file.h"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "base/strings.h"
+#include "base/time_units.h"
+#include "protocol/decimal.h"
+#include "tables/line_reader.h"
+#include "tables/table_reader.h"
+
+namespace lockstep {
+namespace {
+
+class CustodyRecordReader {
+ public:
+  explicit CustodyRecordReader(LineReader& lines)
+      : lines_(lines), table_(lines, "the custody's record, with a header", kColumns) {}
+
+  Result<CustodyRecord> Read() {
+    for (;;) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto more, table_.Next());
+      if (!more) {
+        return record_;
+      }
+      std::size_t kind = 0;
+      LOCKSTEP_RETURN_IF_ERROR(table_.ReadWord(kKind, kind));
+      LOCKSTEP_RETURN_IF_ERROR(kind == 0 ? AddWithdrawal() : AddDeposit());
+    }
+  }
+
+ private:
+  enum Column : std::uint8_t {
+    kKind,
+    kId,
+    kAccount,
+    kAsset,
+    kAmount,
+    kTxId,
+    kNetwork,
+    kAddress,
+    kTag,
+    kTime
+  };
+  static constexpr std::array<std::string_view, 2> kKinds = {"withdrawal", "deposit"};
+  static constexpr std::array kColumns = {TableColumn{.name = "kind", .words = kKinds},
+                                          TableColumn{.name = "id"},
+                                          TableColumn{.name = "account"},
+                                          TableColumn{.name = "asset"},
+                                          TableColumn{.name = "amount"},
+                                          TableColumn{.name = "txId"},
+                                          TableColumn{.name = "network", .may_be_missing = true},
+                                          TableColumn{.name = "address", .may_be_missing = true},
+                                          TableColumn{.name = "tag", .may_be_missing = true},
+                                          TableColumn{.name = "time", .may_be_missing = true}};
+
+  Status AddWithdrawal() {
+    CustodyRecord::Withdrawal& row = record_.withdrawals.emplace_back();
+    LOCKSTEP_ASSIGN_OR_RETURN(row.id, Id(kId));
+    LOCKSTEP_ASSIGN_OR_RETURN(row.account, Id(kAccount));
+    LOCKSTEP_ASSIGN_OR_RETURN(row.asset, Text(kAsset));
+    LOCKSTEP_ASSIGN_OR_RETURN(row.amount, Amount());
+    LOCKSTEP_ASSIGN_OR_RETURN(row.transaction, Text(kTxId));
+    return withdrawals_.insert(row.id).second ? Status::Ok()
+                                              : lines_.LineError("the withdrawal is listed twice");
+  }
+
+  Status AddDeposit() {
+    CustodyRecord::Deposit& row = record_.deposits.emplace_back();
+    LOCKSTEP_ASSIGN_OR_RETURN(row.id, Text(kId));
+    LOCKSTEP_ASSIGN_OR_RETURN(row.asset, Text(kAsset));
+    LOCKSTEP_ASSIGN_OR_RETURN(row.amount, Amount());
+    LOCKSTEP_ASSIGN_OR_RETURN(row.network, Text(kNetwork));
+    row.address = table_.Field(kAddress);
+    row.tag = table_.Field(kTag);
+    if (row.address.empty() || !table_.Field(kAccount).empty()) {
+      LOCKSTEP_ASSIGN_OR_RETURN(row.account, Id(kAccount));
+    }
+    if (!table_.Field(kTime).empty()) {
+      std::int64_t time_ns = 0;
+      LOCKSTEP_RETURN_IF_ERROR(table_.ReadTime(kTime, time_ns));
+      row.time_ms = time_ns / kNsPerMs;
+    }
+    return Status::Ok();
+  }
+
+  [[nodiscard]] Status Require(bool holds, Column column, const char* problem) const {
+    return holds ? Status::Ok() : lines_.LineError(std::string(kColumns[column].name) + problem);
+  }
+
+  [[nodiscard]] Result<std::string> Text(Column column) const {
+    LOCKSTEP_RETURN_IF_ERROR(Require(!table_.Field(column).empty(), column, " is missing"));
+    return std::string(table_.Field(column));
+  }
+
+  // Rejects an exponent: a spreadsheet that writes one has rounded the id.
+  [[nodiscard]] Result<std::uint64_t> Id(Column column) const {
+    std::int64_t id = 0;
+    const bool is_valid =
+        ParseDecimal(table_.Field(column), 0, id) == DecimalError::kNone && id > 0;
+    LOCKSTEP_RETURN_IF_ERROR(
+        Require(is_valid, column, " must be a whole number above 0, with all its digits"));
+    return static_cast<std::uint64_t>(id);
+  }
+
+  [[nodiscard]] Result<std::string> Amount() const {
+    constexpr int kScale = 8;
+    constexpr std::int64_t kEighteenDigits = 100'000'000'000'000'000;  // too long for the table
+    std::int64_t units = 0;
+    if (ParseDecimal(table_.Field(kAmount), kScale, units) == DecimalError::kOutOfRange ||
+        units >= kEighteenDigits) {
+      return Text(kAmount);
+    }
+    LOCKSTEP_RETURN_IF_ERROR(table_.ReadNumber(kAmount, kScale, units));
+    LOCKSTEP_RETURN_IF_ERROR(Require(units > 0, kAmount, " must be above 0"));
+    return DecimalText(units, kScale);
+  }
+
+  LineReader& lines_;
+  TableReader table_;
+  CustodyRecord record_;
+  std::set<std::uint64_t> withdrawals_;
+};
+
+}  // namespace
+
+Result<CustodyRecord> ReadCustodyRecord(const std::string& path) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lines, LineReader::Open(path));
+  // A failed export must not pass for a record without payments.
+  for (std::string_view line; Trimmed(line).empty();) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, lines->Next(line));
+    if (!more) {
+      return Error(StatusCode::kInvalidArgument, path + ": the file is empty");
+    }
+  }
+  lines->Repeat();
+  return CustodyRecordReader(*lines).Read();
+}
+
+}  // namespace lockstep

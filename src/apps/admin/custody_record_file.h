@@ -1,0 +1,14 @@
+// Reads the custody system's payments from a CSV file: "Reconcile" in docs/timelines.md.
+#pragma once
+
+#include <string>
+
+#include "base/status.h"
+#include "reconciliation/reconciler.h"
+
+namespace lockstep {
+
+// An error names the line and the column. A file with only the header has no payments.
+[[nodiscard]] Result<CustodyRecord> ReadCustodyRecord(const std::string& path);
+
+}  // namespace lockstep

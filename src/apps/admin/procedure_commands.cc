@@ -1,0 +1,175 @@
+#include "apps/admin/procedure_commands.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "apps/admin/admin_reads.h"
+#include "apps/admin/admin_text.h"
+#include "apps/admin/custody_record_file.h"
+#include "apps/common/command_error.h"
+#include "apps/common/operator_client.h"
+#include "apps/common/operator_keys.h"
+#include "base/exit_codes.h"
+#include "base/status.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "coordinator/map/node_map.h"
+#include "coordinator/procedures/funds_drain.h"
+#include "coordinator/procedures/reconcile_procedure.h"
+#include "net/http_request.h"
+#include "protocol/text/json_writer.h"
+#include "reconciliation/reconciler.h"
+#include "routing/partition_map.h"
+
+namespace lockstep {
+namespace {
+
+// A name that is not in the map stands for the address in --http.
+ClusterCall CallsTo(const AdminArguments& arguments, const PartitionMap& map) {
+  const auto clients = std::make_shared<std::map<std::string, OperatorClient>>();
+  return [&arguments, &map, clients, key = FindOperatorKey(arguments.keys)](
+             const std::string& name, HttpMethod method, std::string_view path,
+             const RestParameters& parameters) -> Result<std::string> {
+    std::vector<std::string> members;
+    if (const PartitionCluster* const cluster = map.FindCluster(name)) {
+      for (const PartitionNode& node : cluster->nodes) {
+        members.push_back(node.rest);
+      }
+    }
+    OperatorClient& client =
+        clients->try_emplace(name, members.empty() ? arguments.http : members.front(), key)
+            .first->second;
+    Result<RestResponse> response;
+    do {
+      response = members.empty() ? client.Send(method, path, parameters)
+                                 : client.SendToLeader(members, method, path, parameters);
+    } while (WaitIfRateLimited(response));
+    const std::string label = members.empty() ? "" : "cluster " + name + ": ";
+    if (!response) {
+      return Error(StatusCode::kUnavailable, label + response.error().message());
+    }
+    if (response->status == kHttpOk) {
+      return response->body;
+    }
+    // A rejected key says nothing about the request.
+    const unsigned status = response->status;
+    const bool is_refused = status / 100 == 4 && status != 401 && status != 403;
+    return Error(is_refused ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
+                 label + AdminErrorText(static_cast<int>(status), response->body));
+  };
+}
+
+void PrintMoneyReport(const MoneyReport& report, bool is_applied, bool as_json) {
+  std::vector<std::string> shortfalls;
+  shortfalls.reserve(report.shortfalls.size());
+  for (const MoneyReport::Shortfall& shortfall : report.shortfalls) {
+    shortfalls.push_back(shortfall.text);
+  }
+  if (as_json) {
+    return fmt::print("{}\n", JsonObject([&](JsonWriter& json) {
+                        json.Field("applied", is_applied);
+                        json.ListField("waiting", report.waiting);
+                        json.ListField("differences", report.differences);
+                        json.ListField("unrepaired", report.unrepaired);
+                        json.ListField("shortfalls", shortfalls);
+                      }));
+  }
+  const auto print = [](std::string_view label, const std::vector<std::string>& lines) {
+    for (const std::string& line : lines) {
+      fmt::print("{}{}\n", label, line);
+    }
+  };
+  print(is_applied ? "reopened: cluster " : "waiting: cluster ", report.waiting);
+  print("difference: ", report.differences);
+  print("NOT REPAIRED: ", report.unrepaired);
+  print("SHORTFALL: ", shortfalls);
+  if (report.differences.empty() && report.unrepaired.empty()) {
+    fmt::print("Nothing differs.\n");
+  } else if (is_applied && report.unrepaired.empty()) {
+    fmt::print("All differences are repaired.\n");
+  }
+  if (!is_applied && !(report.differences.empty() && report.waiting.empty())) {
+    fmt::print("Nothing was changed. Add --apply to repair and reopen.\n");
+  }
+}
+
+int RunReconcile(const VenueContext& context, MoneyOptions options, const CLI::Option& custody) {
+  if (custody.count() != 0) {
+    const auto record = ReadCustodyRecord(custody.as<std::string>());
+    if (!record) {
+      PrintError("admin", record.error().message());
+      return kExitBadInput;
+    }
+    options.custody = *record;
+  }
+  const AdminVenue& venue = context.venue;
+  if (!venue.is_coordinator) {
+    // Alone, this cluster would reopen without a comparison with its peers.
+    const auto cached = context.client.ReadPublic(kNodeMapPath);
+    if (!cached || cached->status == kHttpOk) {
+      return FailCommand("admin", cached
+                                      ? "this cluster has a Coordinator: give its address in --http"
+                                      : cached.error().message());
+    }
+    options.clusters = {context.arguments.http};
+  }
+  const auto report = ReconcileExchange(CallsTo(context.arguments, venue.map),
+                                        venue.is_coordinator ? &venue.map : nullptr, options);
+  if (!report) {
+    return FailCommand("admin", report.error().message());
+  }
+  PrintMoneyReport(*report, options.apply, context.arguments.json);
+  return report->unrepaired.empty() && (options.apply || report->differences.empty()) ? 0
+                                                                                      : kExitFailed;
+}
+
+}  // namespace
+
+void AddReconcileCommand(const AdminBuilder& build) {
+  CLI::App& command = build.Command(
+      "reconcile", "Compare the clusters and the custody after a loss of log entries");
+  const auto options = std::make_shared<MoneyOptions>();
+  command.add_flag("--apply", options->apply, "Repair the differences and reopen the markets");
+  command.add_flag("--accept-gaps", options->accepts_gaps,
+                   "Go on although no cluster remembers the amounts of some lost transfers");
+  const CLI::Option* const custody =
+      command.add_option("--custody")
+          ->type_name("TEXT")
+          ->description(
+              "CSV file with the custody system's payments; with --apply, withdrawals resume");
+  build.CallsVenue(command, [options, custody](const VenueContext& context) {
+    return RunReconcile(context, *options, *custody);
+  });
+}
+
+int MoveFreeBalances(const AdminArguments& arguments, const std::string& from,
+                     const std::string& to) {
+  OperatorClient client(arguments.http, FindOperatorKey(arguments.keys));
+  const auto venue = FindAdminVenue(client);
+  if (!venue) {
+    return FailCommand("admin", venue.error());
+  }
+  if (from == to || venue->map.FindCluster(to) == nullptr) {
+    return FailCommand("admin", "--to must name another cluster of the map");
+  }
+  const auto report = DrainFunds(CallsTo(arguments, venue->map), from, to);
+  if (!report) {
+    return FailCommand("admin", report.error().message());
+  }
+  if (!arguments.json) {
+    fmt::print("{} balances sent to cluster {}; {} remain\n", report->transfers, to,
+               report->remaining.size());
+  }
+  for (const std::string& line : report->remaining) {
+    PrintError("admin", line);
+  }
+  return report->remaining.empty() ? 0 : kExitFailed;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,166 @@
+#include "coordinator/cluster_witness.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/logging.h"
+#include "net/client/http_client.h"
+#include "net/http_request.h"
+#include "protocol/rules.h"
+#include "reconciliation/comparison.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::chrono::milliseconds kWitnessInterval{250};
+// A node audits a rejected key, and an older version charges an unknown route to the rate limit.
+constexpr std::chrono::milliseconds kPauseAfterRejection{2'000};
+// A comparison reads every page, so one that cannot conclude is not repeated at once.
+constexpr std::chrono::milliseconds kPauseAfterComparison{1'000};
+
+bool IsWaiting(const ClusterFacts& facts) {
+  return facts.state.money_waits != 0 || facts.state.is_held != 0;
+}
+
+bool AwaitsComparison(const ClusterFacts& facts) {
+  return facts.state.money_waits != 0 && facts.state.is_held == 0;
+}
+
+}  // namespace
+
+ClusterWitness::ClusterWitness(IoThread& loop, OperatorCalls& calls) : loop_(loop), calls_(calls) {}
+
+void ClusterWitness::Follow(const PartitionMap& map) {
+  clusters_.clear();
+  for (const PartitionCluster& cluster : map.clusters) {
+    clusters_.insert(cluster.name);
+    if (calls_.MaySend() && polled_.insert(cluster.name).second) {
+      Poll(cluster.name);
+    }
+  }
+}
+
+void ClusterWitness::OnConflict(const std::string& source) {
+  if (const auto known = latest_.find(source); known != latest_.end()) {
+    BeginTimeline(*known->second);
+  }
+}
+
+void ClusterWitness::Poll(const std::string& cluster) {
+  if (!clusters_.contains(cluster)) {
+    polled_.erase(cluster);
+    latest_.erase(cluster);
+    return;
+  }
+  const auto on_response = [this, cluster, earlier = latest_](const HttpResult& response) {
+    ClusterFacts facts{.name = cluster};
+    if (response.status == kHttpOk && AddTimelinePage(response.body, facts).ok()) {
+      OnFacts(facts, earlier);
+    } else {
+      latest_.erase(cluster);
+    }
+    const bool is_rejected = response.status / 100 == 4;
+    loop_.After(is_rejected ? kPauseAfterRejection : kWitnessInterval,
+                [this, cluster] { Poll(cluster); });
+  };
+  calls_.Call(cluster, HttpMethod::kGet, kTimelinePath, {}, on_response);
+}
+
+void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
+  latest_[facts.name] = std::make_shared<const ClusterFacts>(facts);
+  // If the peer waits, its own comparison covers this cluster.
+  const bool has_lost = std::ranges::any_of(earlier, [&](const auto& peer) {
+    return peer.first != facts.name && !IsWaiting(*peer.second) &&
+           HasLostTransfers(facts, *peer.second);
+  });
+  calls_.AllowRelay(facts.name, facts.state.id, !has_lost && !IsWaiting(facts));
+  if (AwaitsComparison(facts)) {
+    Compare();
+  } else if (has_lost) {
+    BeginTimeline(facts);
+  }
+}
+
+void ClusterWitness::Compare() {
+  if (std::exchange(is_comparing_, true)) {
+    return;
+  }
+  for (const bool waits : {true, false}) {
+    for (const auto& [cluster, facts] : latest_) {
+      if (IsWaiting(*facts) == waits) {
+        compared_.push_back({.name = cluster});
+      }
+    }
+  }
+  ReadPages(0);
+}
+
+void ClusterWitness::ReadPages(std::size_t index) {
+  if (index == compared_.size()) {
+    Judge();
+    compared_.clear();
+    return loop_.After(kPauseAfterComparison, [this] { is_comparing_ = false; });
+  }
+  RestParameters parameters;
+  if (compared_[index].next != 0) {
+    parameters.Add("after", compared_[index].next);
+  }
+  calls_.Call(compared_[index].name, HttpMethod::kGet, kTimelinePath, parameters,
+              [this, index](const HttpResult& response) {
+                ClusterFacts& facts = compared_[index];
+                if (response.status == kHttpOk && AddTimelinePage(response.body, facts).ok()) {
+                  return ReadPages(facts.next == 0 ? index + 1 : index);
+                }
+                compared_.erase(compared_.begin() + static_cast<std::ptrdiff_t>(index));
+                ReadPages(index);
+              });
+}
+
+void ClusterWitness::Judge() {
+  const ClusterComparison comparison = CompareClusters(compared_, Motion::kMoving);
+  const bool has_all = std::ranges::all_of(clusters_, [&](const std::string& cluster) {
+    return std::ranges::count(compared_, cluster, &ClusterFacts::name) != 0;
+  });
+  for (const ClusterFacts& facts : compared_) {
+    RestParameters step;
+    step.Add("timeline", facts.state.id);
+    if (!AwaitsComparison(facts)) {
+      if (comparison.went_back.contains(facts.name)) {
+        BeginTimeline(facts);
+      }
+    } else if (comparison.differing.contains(facts.name)) {
+      SendStep(facts.name, step.Add("step", "HOLD").Add("closeMarkets", "true"),
+               "differs from its peers, and is held until `lockstep admin reconcile --apply`");
+    } else if (has_all) {
+      SendStep(facts.name, step.Add("step", "PROCEED"),
+               "is on a new timeline, but agrees with its peers: its transfers go on");
+    }
+  }
+}
+
+void ClusterWitness::BeginTimeline(const ClusterFacts& facts) {
+  if (facts.rules >= kRulesOfTimelines && !IsWaiting(facts)) {
+    RestParameters step;
+    step.Add("step", "BEGIN").Add("position", static_cast<std::uint64_t>(facts.position));
+    SendStep(facts.name, step.Add("closeMarkets", "true"), "has lost entries that a peer knows");
+  }
+}
+
+void ClusterWitness::SendStep(const std::string& cluster, const RestParameters& step,
+                              const std::string& news) {
+  // After a failure, a later poll leads here again.
+  calls_.Call(cluster, HttpMethod::kPost, kTimelinePath, step,
+              [text = "cluster " + cluster + " " + news](const HttpResult& response) {
+                if (response.status == kHttpOk) {
+                  WriteLog(LogLevel::kWarning, "coordinator", text);
+                }
+              });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,58 @@
+// Watches the clusters for lost log entries (docs/timelines.md).
+//
+// It polls each leader's timeline; OperatorCalls adds the last point to that request. A cluster
+// that lacks a transfer of which a peer knows begins a timeline. A cluster on a new timeline is
+// compared with all others: if nothing differs, its transfers go on; otherwise it is held, with
+// closed markets, until an operator reconciles it. Any number of Coordinators may do this at once.
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "client/rest/rest_request.h"
+#include "coordinator/operator_calls.h"
+#include "net/io_thread.h"
+#include "reconciliation/cluster_facts.h"
+#include "routing/partition_map.h"
+
+namespace lockstep {
+
+class ClusterWitness {
+ public:
+  // By cluster: the first page of its facts, unless the last poll failed.
+  using Latest = std::map<std::string, std::shared_ptr<const ClusterFacts>>;
+
+  ClusterWitness(IoThread& loop, OperatorCalls& calls);
+
+  void Follow(const PartitionMap& map);
+  // A target knows one of this cluster's transfer numbers with other contents.
+  void OnConflict(const std::string& source);
+
+  [[nodiscard]] const Latest& latest() const { return latest_; }
+
+ private:
+  void Poll(const std::string& cluster);
+  void OnFacts(const ClusterFacts& facts, const Latest& earlier);
+  void Compare();
+  // Reads all pages of compared_[index] and of the clusters after it.
+  void ReadPages(std::size_t index);
+  void Judge();
+  void BeginTimeline(const ClusterFacts& facts);
+  void SendStep(const std::string& cluster, const RestParameters& step, const std::string& news);
+
+  IoThread& loop_;
+  OperatorCalls& calls_;
+  std::set<std::string> clusters_;
+  std::set<std::string> polled_;  // the clusters with a poll in flight or scheduled
+  Latest latest_;
+  std::vector<ClusterFacts> compared_;
+  bool is_comparing_ = false;
+};
+
+}  // namespace lockstep
