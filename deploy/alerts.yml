@@ -331,6 +331,22 @@ groups:
           summary: "{{ $labels.instance }} could not load its new certificate and is still using the old one."
           runbook: "stderr gives the cause. Install a matching certificate and key."
           docs: docs/network.md#tls
+      - alert: LockstepActionPending
+        expr: lockstep_oldest_pending_action_seconds > 60
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "An action that was queued {{ $value | humanizeDuration }} ago has not reached every cluster: a frozen account may still trade there."
+          runbook: "`lockstep admin actions` names the cluster and its response. Start that cluster, or give the Coordinator a valid ADMIN key."
+          docs: docs/clusters.md#actions-on-all-clusters
+      - alert: LockstepMapEpochsDiffer
+        expr: lockstep_map_differing_nodes > 0
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} nodes have another partition map than the Coordinator {{ $labels.instance }}."
+          runbook: "Compare the epochs at /cluster/v1/map. Check the node's [coordinator] service, and delete a DATA/partition-map of another exchange."
+          docs: docs/clusters.md#when-the-map-is-lost
       - alert: LockstepMapOld
         expr: lockstep_partition_map_age_seconds > 30
         labels: {severity: ticket}

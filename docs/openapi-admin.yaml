@@ -1363,6 +1363,33 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/accounts:
+    get:
+      summary: One page of the accounts that are disabled or hold funds
+      parameters:
+        - name: from
+          in: query
+          description: The previous page's `next`.
+          schema: {type: integer, minimum: 0}
+        - name: disabled
+          in: query
+          description: Only disabled accounts, without their balances.
+          schema: {type: boolean}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountList'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/risk:
     get:
       summary: Open interest and the accounts nearest to liquidation
@@ -2048,6 +2075,31 @@ components:
         approvalsMissing: {type: integer, format: int64}
         claimant: {type: integer, format: int64, description: '0: not claimed'}
         time: {type: integer, format: int64}
+    AccountList:
+      type: object
+      additionalProperties: false
+      required: [accounts]
+      properties:
+        next: {type: integer, description: Absent on the last page. Any page can be empty.}
+        accounts:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [accountId, status, balances]
+            properties:
+              accountId: {type: integer}
+              status: {type: string, enum: [ACTIVE, DISABLED]}
+              balances:
+                type: array
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [asset, free, locked]
+                  properties:
+                    asset: {type: string}
+                    free: {$ref: '#/components/schemas/Decimal'}
+                    locked: {type: string, description: Includes the futures wallet.}
     RiskReport:
       type: object
       additionalProperties: false

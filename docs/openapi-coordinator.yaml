@@ -181,8 +181,9 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     delete:
       operationId: removeCluster
-      summary: Remove a cluster that has no symbols and is not the custody cluster
+      summary: Remove a cluster that has no symbols, no customers' funds and no open transfers, and is not the custody cluster
       parameters:
+        - {name: abandon, in: query, required: false, description: Give up the cluster's funds and open transfers, schema: {type: boolean}}
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
@@ -284,6 +285,26 @@ paths:
                 required: [actions]
                 properties:
                   actions: {type: array, items: {$ref: '#/components/schemas/Action'}}
+                  timelines:
+                    description: For each cluster, the timeline whose lost actions have been queued again
+                    type: array
+                    items: {type: object, required: [cluster, timeline], properties: {cluster: {type: string}, timeline: {type: integer}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/owner:
+    put:
+      operationId: setOwner
+      summary: Record the owner that `lockstep admin reconcile` has found in the logs, and settle the symbol's migration. Moves no orders
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/cluster'
+        - {name: migration, in: query, required: true, description: The highest migration number in any log, schema: {type: integer, minimum: 0}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Done'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}

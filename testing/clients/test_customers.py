@@ -90,7 +90,7 @@ def test_a_freeze_outlasts_an_outage_of_a_cluster_and_the_coordinator(venue, mon
     assert bob.order_everywhere() == {400}
     for log in ("coordinator", "A0", "B0"):
         lines = map(json.loads, (venue.data / log / "audit.log").read_text().splitlines())
-        assert [line["parameters"].get("status") for line in lines if line["kind"] == "INTENT"][-4:] == order
+        assert [line["parameters"].get("status") for line in lines if line["kind"] == "INTENT" and "step" not in line["parameters"]][-4:] == order
     venue.run("customer unfreeze bob", "RISK")
     assert bob.order_everywhere() == {200}
 

@@ -439,6 +439,22 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepFixResendFailed"}', value: 1}]}
 
+  - name: LockstepActionPending
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_oldest_pending_action_seconds{instance="a"}', values: '0x10 60+60x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepActionPending"}', value: 1}]}
+
+  - name: LockstepMapEpochsDiffer
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_map_differing_nodes{instance="a"}', values: '0x9 1x11'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepMapEpochsDiffer"}', value: 1}]}
+
   - name: LockstepFixLogonsRefused
     interval: 1m
     input_series:
