@@ -101,6 +101,7 @@ nav:
           - docs/recovery.md
           - docs/standby.md
           - docs/promotion.md
+          - docs/timelines.md
   - Reference:
       - docs/settings.md
       - docs/metrics.md

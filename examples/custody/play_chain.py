@@ -3,10 +3,12 @@
 
 import argparse
 import contextlib
+import csv
 import os
 import re
 import secrets
 import sqlite3
+import sys
 import threading
 from collections.abc import Iterator
 from decimal import Decimal
@@ -112,6 +114,17 @@ class PlayChain:
         with self._lock:
             return [dict(row) for row in self._sql("SELECT * FROM transfers ORDER BY rowid")]
 
+    def payments(self) -> list[tuple[object, ...]]:
+        """The paid withdrawals and the credited deposits, under a header, as `lockstep admin reconcile --custody` reads them."""
+        with self._lock:
+            rows = self._sql("""
+                SELECT 'withdrawal', withdrawal, account, asset, amount, id, :network, address
+                FROM payouts JOIN transfers ON id = transfer LEFT JOIN notes ON payment = CAST(withdrawal AS TEXT)
+                UNION ALL SELECT 'deposit', id, account, asset, amount, id, :network, address
+                FROM transfers JOIN addresses USING (address) LEFT JOIN notes ON payment = id
+                WHERE payment IS NOT NULL OR id NOT IN unreported""", {"network": self.network})
+            return [("kind", "id", "account", "asset", "amount", "txId", "network", "address"), *map(tuple, rows)]
+
     @contextlib.contextmanager
     def _transaction(self) -> Iterator[None]:
         with self._lock, self._database:
@@ -146,6 +159,7 @@ def main() -> None:
         send.add_argument(name)
     commands.add_parser("holdings", help="print the wallet's funds as CSV")
     commands.add_parser("transfers", help="print all transfers, oldest first")
+    commands.add_parser("payments", help="print the record of payments as CSV, for `lockstep admin reconcile --custody`")
     options = parser.parse_args()
     try:
         chain = PlayChain(options.file, create=options.command == "init")
@@ -153,6 +167,8 @@ def main() -> None:
             print(chain.send(options.address, options.asset, options.amount))
         elif options.command == "holdings":
             print("asset,amount", *(f"{asset},{amount:f}" for asset, amount in chain.holdings().items()), sep="\n")
+        elif options.command == "payments":
+            csv.writer(sys.stdout, lineterminator="\n").writerows(chain.payments())
         elif options.command == "transfers":
             for transfer in chain.transfers():
                 print("{id} {amount} {asset} from {sender} to {address}".format_map(transfer))
