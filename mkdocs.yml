@@ -100,6 +100,7 @@ nav:
           - docs/healing.md
           - docs/recovery.md
           - docs/standby.md
+          - docs/offsite.md
           - docs/promotion.md
           - docs/timelines.md
   - Reference:

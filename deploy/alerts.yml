@@ -227,6 +227,42 @@ groups:
           summary: "An operator has waived the standby's lease on {{ $labels.instance }}."
           runbook: "Restore the standby. Until then, a promotion cannot rely on the lease to stop this cluster."
           docs: docs/promotion.md#the-lease
+      - alert: LockstepOffsiteStalled
+        expr: increase(lockstep_offsite_timeouts_total[1m]) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Payments on {{ $labels.instance }} wait in vain for the second site."
+          runbook: "Restore the standby or the backup. Waive the wait only if you are sure that nobody promotes the standby."
+          docs: docs/offsite.md#waive-the-wait
+      - alert: LockstepOffsiteWaived
+        expr: lockstep_offsite_waived == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: "An operator has waived the wait for the second site on {{ $labels.instance }}."
+          runbook: "Restore the standby or the backup. Until then, the loss of this site can lose payments."
+          docs: docs/offsite.md#waive-the-wait
+      - alert: LockstepOffsiteForked
+        expr: lockstep_offsite_forked == 1
+        labels: {severity: page}
+        annotations:
+          summary: "The second site has entries that {{ $labels.instance }} lacks, so payments have stopped."
+          runbook: "The cluster has gone back in time. Keep the second site's data, and reconcile."
+          docs: docs/offsite.md#a-cluster-that-went-back
+      - alert: LockstepTransferOld
+        expr: lockstep_oldest_transfer_seconds > 300
+        labels: {severity: ticket}
+        annotations:
+          summary: "A transfer from {{ $labels.instance }} has been open for more than 5 minutes."
+          runbook: "Check the Coordinator, the target cluster and the second sites of both clusters."
+          docs: docs/clusters.md#transfers
+      - alert: LockstepClaimOld
+        expr: lockstep_oldest_claim_seconds > 3600
+        labels: {severity: ticket}
+        annotations:
+          summary: "A withdrawal on {{ $labels.instance }} has been claimed for more than an hour."
+          runbook: "Check the connector and its wallet. Release the withdrawal only if it can never be paid."
+          docs: docs/custody.md#rules-for-a-connector
       - alert: LockstepBackupStale
         expr: lockstep_backup_age_seconds > 300
         for: 5m

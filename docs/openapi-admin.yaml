@@ -1076,6 +1076,10 @@ paths:
           required: true
           description: 'Unique across all networks; up to 100 characters'
           schema: {type: string}
+        - name: arrivalSeconds
+          in: query
+          description: 'When the funds arrived, in Unix seconds; the same in each repeat. It lets the receipt expire'
+          schema: {type: integer}
         - name: asset
           in: query
           required: true

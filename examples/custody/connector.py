@@ -56,7 +56,7 @@ class Connector:
 
     def report_deposit(self, deposit: Item) -> None:
         credit = self.call("POST", "deposit", externalId=deposit["id"], network=self.wallet.network, address=deposit["address"],
-                           asset=deposit["asset"], amount=deposit["amount"])
+                           asset=deposit["asset"], amount=deposit["amount"], arrivalSeconds=deposit.get("seconds") or 0)
         self.wallet.note_payment(deposit["id"], credit.get("accountId"), self.api.point)
         # After a crash here, the deposit is reported again, and the exchange recognizes its id.
         self.wallet.mark_reported(deposit["id"])

@@ -22,6 +22,7 @@ CREATE TABLE IF NOT EXISTS wallet (claimant INTEGER);
 CREATE TABLE IF NOT EXISTS holdings (asset TEXT PRIMARY KEY, amount TEXT);
 CREATE TABLE IF NOT EXISTS addresses (address TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS unreported (id TEXT PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS arrivals (id TEXT PRIMARY KEY, seconds TEXT);  -- of deposits, like the time of a block
 CREATE TABLE IF NOT EXISTS payouts (withdrawal INTEGER PRIMARY KEY, content TEXT, transfer TEXT);  -- no transfer: refused permanently
 CREATE TABLE IF NOT EXISTS notes (payment TEXT PRIMARY KEY, account INTEGER, point TEXT);
 INSERT INTO wallet SELECT 1 + abs(random() % 1000000000) WHERE NOT EXISTS (SELECT * FROM wallet);
@@ -61,7 +62,8 @@ class PlayChain:
     def unreported_deposits(self) -> list[dict[str, str]]:
         """Returns only deposits that are final, because the exchange never reverses one."""
         with self._lock:
-            return [dict(row) for row in self._sql("SELECT id, address, asset, amount FROM unreported CROSS JOIN transfers USING (id)")]
+            return [dict(row) for row in self._sql("SELECT id, address, asset, amount, seconds "
+                                                   "FROM unreported CROSS JOIN transfers USING (id) LEFT JOIN arrivals USING (id)")]
 
     def mark_reported(self, deposit: str) -> None:
         with self._transaction():
@@ -137,6 +139,7 @@ class PlayChain:
         is_deposit = self._sql("SELECT * FROM addresses WHERE address = ?", [address]).fetchone() is not None
         if is_deposit:
             self._sql("INSERT INTO unreported VALUES (?)", [transfer])
+            self._sql("INSERT INTO arrivals VALUES (?, strftime('%s'))", [transfer])
         if is_deposit or address == RESERVE:
             self._change_holdings(asset, Decimal(amount))
         return transfer

@@ -49,6 +49,29 @@ class AuditFileTest : public ::testing::Test {
   const TemporaryDirectory directory_;
 };
 
+TEST_F(AuditFileTest, TheChainContinuesAcrossArchivesThatMayBeRemoved) {
+  Fill(100);
+  std::filesystem::create_hard_link(path(), path() + ".000000000001");  // an interrupted attempt
+  ASSERT_TRUE(AuditFile::Open(path())->Archive(kTimeNs, 0).ok());
+  Fill(99);
+  ASSERT_TRUE(AuditFile::Open(path())->Archive(kTimeNs, 0).ok());
+  Fill(99);
+  const auto file = AuditFile::Open(path());
+  const std::vector<std::string> lines = file->Read(1, 1'000).value();
+  AuditLink link;
+  for (const std::string& line : lines) {
+    link = CheckAuditLine(line, link).value();
+  }
+  ASSERT_EQ(link.number, 300U);
+  for (const std::uint64_t from : {100U, 150U, 200U, 270U}) {
+    EXPECT_THAT(file->Read(from, 2).value(), testing::ElementsAre(lines[from - 1], lines[from]));
+  }
+  std::filesystem::remove(AuditFilesOf(path()).front());
+  EXPECT_EQ(AuditFile::Open(path())->Read(1, 1)->front(), lines[100]);
+  Rewrite(Text().substr(Text().find('\n') + 1));
+  EXPECT_EQ(OpenStatus().code(), StatusCode::kCorruption);
+}
+
 TEST_F(AuditFileTest, ALineHasNumberTimeMembersAndHash) {
   std::string line;
   AppendAuditLine(line, {}, kTimeNs, "\"kind\":\"NOTE\"");

@@ -251,6 +251,7 @@ def test_a_site_is_cut_off_under_load_and_returns(sites):
         sites.set_cut(True)
         await_more(accepted)  # the old cluster does not need its standby
     lost = custody.withdraw()
+    assert cluster_command("waive-offsite", "--config", sites.data / "node0.toml").returncode == 0
     assert custody.pay(paid) == custody.pay(lost) == "CONFIRMED"
     old_orders = sites.orders_at(sites.members[0])
     sites.kill_standby()
@@ -424,7 +425,9 @@ def test_lost_transfers_are_reconciled_as_the_page_says(clusters):
     clusters.kill("coordinator")
     position = old("POST", "transfer", **funds, amount=1, to="B")["position"]
     wait_until(lambda: standby_has(position), TIMEOUT_S)
+    wait_until(lambda: "lockstep_oldest_transfer_seconds 0\n" not in page(clusters.address("A"), "/metrics"), TIMEOUT_S)
     clusters.kill("standby")
+    assert cluster_command("waive-offsite", "--config", clusters.data / "A0.toml").returncode == 0
     clusters.start_coordinator()
     for source, amount, target in ((old, 2, "B"), (old, 4, "B"), (other, 8, "A")):
         settle(old, other)

@@ -398,6 +398,46 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepStandbyLeaseWaived"}', value: 1}]}
 
+  - name: LockstepOffsiteStalled
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_offsite_timeouts_total{instance="a",cluster="A"}', values: '0x40 1+1x40'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepOffsiteStalled"}', value: 1}]}
+
+  - name: LockstepOffsiteWaived
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_offsite_waived{instance="a",cluster="A"}', values: '0x40 1x40'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepOffsiteWaived"}', value: 1}]}
+
+  - name: LockstepOffsiteForked
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_offsite_forked{instance="a",cluster="A"}', values: '0x40 1x40'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepOffsiteForked"}', value: 1}]}
+
+  - name: LockstepTransferOld
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_oldest_transfer_seconds{instance="a",cluster="A"}', values: '2x40 301+15x40'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepTransferOld"}', value: 1}]}
+
+  - name: LockstepClaimOld
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_oldest_claim_seconds{instance="a",cluster="A"}', values: '60x40 3601+15x40'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepClaimOld"}', value: 1}]}
+
   - name: LockstepBackupStale
     interval: 1m
     input_series:

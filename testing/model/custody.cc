@@ -89,8 +89,9 @@ Custody::Rows Custody::CountRows() const {
   }
   std::set<std::pair<std::uint64_t, std::uint32_t>> totals;
   for (const Payment& payment : state_.payments) {
-    rows.receipts += payment.kind == sbe::PaymentKind::INTERNAL ? 0U : 1U;
-    rows.receipts += payment.client_id.view().empty() ? 0U : 1U;
+    rows.receipts +=
+        payment.kind == sbe::PaymentKind::INTERNAL || state_.expired.contains(payment.id) ? 0U : 1U;
+    rows.receipts += payment.client_id.view().empty() || !state_.KnowsIdOf(payment) ? 0U : 1U;
     if (payment.kind == sbe::PaymentKind::WITHDRAWAL) {
       totals.insert({payment.account, payment.asset});
     }

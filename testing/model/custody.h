@@ -79,6 +79,7 @@ class Custody {
   [[nodiscard]] Reason AssignAddress(Command command);
   [[nodiscard]] Reason ListAddress(Command command);
 
+  void ExpireReceipts();
   [[nodiscard]] Reason Credit(Command command);
   [[nodiscard]] Reason Request(Command command);
   // Checks a new withdrawal against its terms, and holds its amount.

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "base/limits.h"
+#include "base/time_units.h"
 #include "protocol/commands.h"
 #include "testing/model/custody.h"
 
@@ -62,8 +63,23 @@ Reason Custody::CheckFunds(std::uint32_t asset, std::int64_t amount) {
   return FUNDS_MISSING;
 }
 
+void Custody::ExpireReceipts() {
+  for (int count = 0; count < 4 && !state_.expiring.empty(); ++count) {
+    const CustodyState::Expiring oldest = state_.expiring.front();
+    if ((engine_.now_ns_ / kNsPerSecond - oldest.finished_s) / 86'400 >= 30 &&
+        CountRows().receipts > 32 * PoolOfAccounts()) {
+      state_.expired.insert(oldest.id);
+      state_.horizon_s = std::max(state_.horizon_s, oldest.arrived_s);
+      state_.expiring.pop_front();
+    }
+  }
+}
+
 Reason Custody::Credit(Command command) {
+  ExpireReceipts();
   auto codec = Decode<sbe::CreditDeposit>(command);
+  const std::int64_t arrived_s = engine_.rules_ >= 9 ? codec.reserved() : 0;
+  const std::int64_t now_s = engine_.now_ns_ / kNsPerSecond;
   const RawAddress raw = AddressIn(codec);
   const std::string external_id = codec.getExternalIdAsString();
   Payment deposit{.account = codec.targetAccount(),
@@ -76,7 +92,7 @@ Reason Custody::Credit(Command command) {
   if (!raw.IsValid()) {
     return INVALID_ADDRESS;
   }
-  if (external_id.empty() || !IsText(external_id, 100)) {
+  if (external_id.empty() || !IsText(external_id, 100) || arrived_s > now_s + 86'400) {
     return INVALID_DEFINITION;
   }
   if (FindTerms(deposit.asset, deposit.address.network) == nullptr) {
@@ -88,9 +104,13 @@ Reason Custody::Credit(Command command) {
     }
   }
   for (const Payment& known : state_.payments) {
-    if (known.kind == PaymentKind::DEPOSIT && known.external_id == deposit.external_id) {
+    if (known.kind == PaymentKind::DEPOSIT && known.external_id == deposit.external_id &&
+        state_.KnowsIdOf(known)) {
       return HaveSameContent(known, deposit) ? RespondToRepeat(known) : PAYMENT_ID_REUSED;
     }
+  }
+  if (state_.horizon_s != 0 && arrived_s <= state_.horizon_s) {
+    return NUMBER_FORGOTTEN;
   }
   if (deposit.account == 0) {
     return UNKNOWN_ADDRESS;
@@ -111,6 +131,9 @@ Reason Custody::Credit(Command command) {
   }
   deposit.owner = deposit.account;
   deposit = Record(deposit);
+  if (arrived_s != 0) {
+    state_.expiring.push_back({deposit.id, now_s, arrived_s});
+  }
   total += deposit.amount;
   EnsureRow(deposit.account);
   engine_.ApplyTransfer(deposit.account, deposit.asset, deposit.amount, deposit.id);
@@ -118,12 +141,14 @@ Reason Custody::Credit(Command command) {
 }
 
 Reason Custody::Request(Command command) {
+  ExpireReceipts();
   auto codec = Decode<sbe::RequestWithdrawal>(command);
   const RawAddress raw = AddressIn(codec);
   const std::string client_id = codec.getClientIdAsString();
   const bool is_known =
       !client_id.empty() && std::ranges::any_of(state_.payments, [&](const Payment& known) {
-        return known.account == engine_.context_.account && known.client_id.view() == client_id;
+        return known.account == engine_.context_.account && known.client_id.view() == client_id &&
+               state_.KnowsIdOf(known);
       });
   if (const Reason reason = CheckSender(false); reason != NONE && !is_known) {
     return reason;
@@ -151,7 +176,7 @@ Reason Custody::Request(Command command) {
                            .client_id = {client_id}};
   for (const Payment& known : state_.payments) {
     if (!client_id.empty() && known.account == withdrawal.account &&
-        known.client_id == withdrawal.client_id) {
+        known.client_id == withdrawal.client_id && state_.KnowsIdOf(known)) {
       return HaveSameContent(known, withdrawal) ? RespondToRepeat(known) : PAYMENT_ID_REUSED;
     }
   }
@@ -238,7 +263,7 @@ Reason Custody::Advance(Command command) {
   if (!has_valid_actor || !has_valid_id) {
     return INVALID_DEFINITION;
   }
-  if (id == 0 || id > state_.payments.size() ||
+  if (id == 0 || state_.expired.contains(id) || id > state_.payments.size() ||
       state_.payments[id - 1].kind != PaymentKind::WITHDRAWAL) {
     return UNKNOWN_WITHDRAWAL;
   }
@@ -287,6 +312,9 @@ Reason Custody::Advance(Command command) {
 
 Reason Custody::End(Payment& withdrawal, std::uint8_t state) {
   withdrawal.state = state;
+  if (engine_.rules_ >= 9) {
+    state_.expiring.push_back({withdrawal.id, engine_.now_ns_ / kNsPerSecond});
+  }
   *std::ranges::find(state_.open, withdrawal.id) = state_.open.back();
   state_.open.pop_back();
   if (state == PaymentState::CONFIRMED) {

@@ -3,8 +3,10 @@
 
 #include <array>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -30,6 +32,11 @@ struct CustodyState {
     std::uint64_t by = 0;
     std::int64_t day = 0;
   };
+  struct Expiring {
+    std::uint64_t id = 0;
+    std::int64_t finished_s = 0;
+    std::int64_t arrived_s = 0;
+  };
   using Allowlist = std::array<std::optional<Listed>, 20>;
 
   std::vector<NetworkTerms> terms;  // in order of creation
@@ -39,6 +46,15 @@ struct CustodyState {
   std::vector<std::uint64_t> open;  // ids of open withdrawals, in the order of the query
   std::map<std::pair<std::uint64_t, std::uint32_t>, Moved> moved_alone;  // by operator and asset
   std::map<std::uint64_t, Proposal> proposals;                           // by place
+  std::deque<Expiring> expiring;                                         // oldest first
+  std::set<std::uint64_t> expired;                                       // payment ids
+  std::int64_t horizon_s = 0;
+
+  // Whether the payment's external id or client id is still recognised.
+  [[nodiscard]] bool KnowsIdOf(const Payment& payment) const {
+    return !expired.contains(payment.id) || (payment.kind == sbe::PaymentKind::WITHDRAWAL &&
+                                             payment.state == sbe::PaymentState::CONFIRMED);
+  }
 };
 
 }  // namespace lockstep::model

@@ -37,7 +37,10 @@ soak_faults() {
   LOCKSTEP_FAULT_SEEDS=1-$((rounds / 2 + 1)) stage two-sites build/release/faults_test --gtest_filter='*MixedFaultsAtTwoSites*'
 }
 
-soak_custody() { LOCKSTEP_PAYMENTS=$((rounds * 50)) counted_stage custody ./dev test test_custody_faults; }
+soak_custody() {
+  LOCKSTEP_PAYMENTS=$((rounds * 50)) counted_stage custody ./dev test test_custody_faults
+  LOCKSTEP_OFFSITE_ALL=1 counted_stage offsite ./dev test test_offsite
+}
 
 # Runs pytest directly, because the test runner would stop it after 30 minutes.
 soak_fix() {

@@ -43,8 +43,10 @@ void StoreReporter::ReportForever(const std::string& address) {
       std::this_thread::sleep_for(wanted ? kUnnamedPause : kRetryPause);
       continue;
     }
-    is_named_ = true;
     std::unique_lock lock(mutex_);
+    if (!is_named_.exchange(true)) {
+      wanted_ = 1;  // so that a waiver ends without waiting for the schedule
+    }
     if (*wanted <= position_) {
       lock.unlock();
       std::this_thread::sleep_for(kIdlePause);

@@ -19,9 +19,9 @@
 #include "gateway/admin/witness/point_gate.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/leader_router.h"
-#include "gateway/api/offsite_replies.h"
 #include "gateway/api/parameters.h"
 #include "gateway/gateway_limits.h"
+#include "gateway/ledger/offsite_replies.h"
 
 namespace lockstep {
 namespace {

@@ -229,9 +229,8 @@ void OffsiteKeeper::Waive(std::function<void(Status)> done) {
 }
 
 void OffsiteKeeper::EndWaiverIfCaughtUp(const CopyEnd& confirmed) {
-  // lag_ns corrects a follower's clock that is ahead of the leader's.
   if (!position_.is_waived() || confirmed.time_ns <= waived_ns_ ||
-      clock_.WallNs() - driver_.lag_ns() - confirmed.time_ns > HeldResponses::kTimeoutNs) {
+      clock_.WallNs() - confirmed.time_ns > HeldResponses::kTimeoutNs) {
     return;
   }
   // After an error the waiver stays in force and visible, as it would be after a restart.

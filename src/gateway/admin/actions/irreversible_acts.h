@@ -6,7 +6,7 @@
 
 #include "base/continuity_guards.h"
 #include "gateway/admin/actions/admin_endpoint.h"
-#include "gateway/api/offsite_replies.h"
+#include "gateway/ledger/offsite_replies.h"
 
 namespace lockstep {
 

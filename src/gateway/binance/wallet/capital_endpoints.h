@@ -4,8 +4,8 @@
 #include <string>
 
 #include "auth/key_store.h"
-#include "gateway/api/offsite_replies.h"
 #include "gateway/binance/common/endpoint_group.h"
+#include "gateway/ledger/offsite_replies.h"
 #include "protocol/custody.h"
 
 namespace lockstep {

@@ -1,4 +1,4 @@
-#include "gateway/api/offsite_replies.h"
+#include "gateway/ledger/offsite_replies.h"
 
 #include <algorithm>
 #include <chrono>
