@@ -11,8 +11,8 @@
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "net/http_request.h"
-#include "protocol/log_point.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/timeline/log_point.h"
 
 namespace lockstep {
 namespace {

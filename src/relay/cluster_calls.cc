@@ -9,7 +9,7 @@
 #include "gateway/api/api_error.h"
 #include "gateway/api/request_traces.h"
 #include "net/http_request.h"
-#include "protocol/log_point.h"
+#include "protocol/timeline/log_point.h"
 
 namespace lockstep {
 namespace {

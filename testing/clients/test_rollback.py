@@ -5,7 +5,7 @@ import shutil
 import pytest
 from cluster import MEMBERS, TIMEOUT_S, Cluster
 from exchange import wait_until
-from test_promotion import Custody, check_nothing_is_paid_twice, cluster_command, page
+from test_promotion import Custody, PatientApi, check_nothing_is_paid_twice, cluster_command, page
 
 
 @pytest.fixture
@@ -43,9 +43,11 @@ def test_only_a_restore_of_the_whole_cluster_guards_payments(cluster):
     assert custody.pay(paid) == "CONFIRMED"
     restore(cluster, [2], stopped=MEMBERS)
     assert "restarting to guard" not in (cluster.data / "node2.log").read_text()
+    assert timeline(cluster)["cause"] == "NONE"
     lost = custody.withdraw()
 
     restore(cluster, MEMBERS, stopped=MEMBERS)
+    assert timeline(cluster)["cause"] == "RESTORE"
     check_nothing_is_paid_twice(custody, paid, unpaid, lost)
 
 
@@ -66,6 +68,39 @@ def test_an_accepted_loss_guards_payments(cluster):
     wait_until(lambda: all("Withdrawals are suspended" in (cluster.data / f"node{member}.log").read_text() for member in (0, 1)), TIMEOUT_S)
     cluster.await_leader()
     wait_until(lambda: cluster.serves(0), TIMEOUT_S)
+    assert timeline(cluster)["cause"] == "RECOVERY"
     check_nothing_is_paid_twice(custody, paid, unpaid, lost)
     cluster.start(2)
     assert cluster.nodes[2].wait(timeout=TIMEOUT_S) == 6
+
+
+def timeline(cluster):
+    return PatientApi(f"127.0.0.1:{cluster.http[0]}", cluster.keys["admin"]).call("GET", "/admin/v1/timeline")
+
+
+def test_only_a_majority_in_doubt_begins_a_timeline(cluster):
+    def restart_from_copies(copied):
+        for member in MEMBERS:
+            cluster.kill(member)
+        for member in MEMBERS:
+            if member in copied:
+                (cluster.data / f"node{member}/original").write_text("1 2.000000003\n")
+            cluster.start(member)
+        wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+
+    wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+    for config in cluster.data.glob("node?.toml"):
+        config.write_text(f"[timelines]\ndetect_copies = true\n{config.read_text()}")
+    restart_from_copies([0])
+    assert timeline(cluster)["cause"] == "NONE"
+    # Only the survivor can win the election, and it is not in doubt itself.
+    cluster.kill(1)
+    shutil.rmtree(cluster.data / "node1")
+    cluster.await_leader()
+    cluster.kill(0)
+    shutil.rmtree(cluster.data / "node0")
+    restart_from_copies([])
+    assert timeline(cluster)["cause"] == "LOST_DISKS"
+    restart_from_copies(MEMBERS)
+    assert timeline(cluster)["cause"] == "COPIED_DATA"
+    wait_until(lambda: not list(cluster.data.glob("node?/loss-note")), TIMEOUT_S)

@@ -15,7 +15,7 @@
 #include "net/client/blocking_socket.h"
 #include "net/client/http_response.h"
 #include "net/http_request.h"
-#include "protocol/log_point.h"
+#include "protocol/timeline/log_point.h"
 
 namespace lockstep {
 namespace {

@@ -24,7 +24,7 @@ struct RestResponse {
   std::string body;
   std::string location = {};   // with 307
   std::string next_page = {};  // the cursor in X-Lockstep-Next; empty on the last page
-  // See protocol/log_point.h. Empty unless the request had a point.
+  // See protocol/timeline/log_point.h. Empty unless the request had a point.
   std::string point = {};
   std::string timeline = {};
 

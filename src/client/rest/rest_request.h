@@ -37,7 +37,7 @@ struct RestRequest {
   std::string body{};   // JSON; empty: none
   // The target without signedRoute, for a server of release 0.3; empty: `target` has none.
   std::string target_without_route{};
-  std::string point{};  // see protocol/log_point.h; empty: the sender is no witness
+  std::string point{};  // see protocol/timeline/log_point.h; empty: the sender is no witness
 };
 
 [[nodiscard]] RestRequest MakePublicRequest(std::string_view path,

@@ -18,7 +18,7 @@
 namespace lockstep {
 
 struct ClusterRecord {
-  std::string point = {};    // the last point of its log (protocol/log_point.h); empty: none
+  std::string point = {};  // the last point of its log (protocol/timeline/log_point.h); empty: none
   std::string standby = {};  // "http://host:port"; empty: none
 };
 

@@ -13,8 +13,8 @@
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
 #include "client/rest/spot_api.h"
-#include "protocol/log_point.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/timeline/log_point.h"
 
 namespace lockstep {
 

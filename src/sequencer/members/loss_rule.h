@@ -2,7 +2,7 @@
 //
 // A majority had each such entry, so one can be missing only if a majority is in doubt. No leader
 // can then be elected without a member in doubt. Those members stay out of elections until all
-// others have noted the loss, so whoever wins begins a timeline.
+// others have noted the loss, so the winner begins a timeline.
 #pragma once
 
 #include <algorithm>

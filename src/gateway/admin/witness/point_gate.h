@@ -11,7 +11,7 @@
 #include "gateway/api/api_call.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "protocol/log_point.h"
+#include "protocol/timeline/log_point.h"
 
 namespace lockstep {
 

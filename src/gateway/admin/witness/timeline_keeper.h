@@ -15,7 +15,7 @@
 #include <utility>
 
 #include "protocol/entry.h"
-#include "protocol/log_point.h"
+#include "protocol/timeline/log_point.h"
 #include "protocol/timeline/loss_note.h"
 #include "protocol/timeline/timeline.h"
 

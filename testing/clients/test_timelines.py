@@ -1,0 +1,126 @@
+"""A standalone exchange goes back in time without any command that says so."""
+
+import shutil
+import subprocess
+
+import pytest
+from custody import NO_RATE_LIMITS, ConnectorProcess, api_at
+from exchange import LOCKSTEP, Exchange, wait_until
+from play_chain import RESERVE
+from signed_api import Unavailable
+from test_custody import HOME, Operator, code_of, play_chain
+from test_promotion import Custody, page
+
+FOREIGN_POINT = "7fffffffffffffff-0000000000000001-0000000000000001"
+
+
+class Site(Exchange):
+    def __init__(self, directory, settings=""):
+        self.copy = directory / "copy"
+        (directory / "exchange.toml").write_text(f"{NO_RATE_LIMITS}[journal]\nsegment_mib = 1\n{settings}")
+        super().__init__("--config", directory / "exchange.toml")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.stop()
+
+    def restart(self, meanwhile=lambda: None):
+        self.process.kill()
+        self.process.wait()
+        meanwhile()
+        self.start()
+
+    def back_up(self):
+        self.restart(lambda: shutil.copytree(self.data, self.copy))
+
+    def roll_back(self):
+        self.restart(lambda: (shutil.rmtree(self.data), shutil.copytree(self.copy, self.data)))
+
+    def timeline(self):
+        return Operator(self.address, self.keys["admin"])("GET", "timeline")
+
+    def order(self):
+        order = {"symbol": "BTCUSDT", "side": "SELL", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.001", "price": "50000"}
+        return api_at(self.address, self.keys["maker"]).call("POST", "/api/v3/order", **order)["orderId"]
+
+    def reconcile(self, *options):
+        subprocess.run([LOCKSTEP, "admin", "--http", self.address, "--keys", self.data / "dev-keys.json", "reconcile", "--apply", *options], check=True)
+
+
+def test_each_return_to_a_copy_closes_the_markets_and_repeats_no_id(tmp_path):
+    with Site(tmp_path, "[timelines]\nclose_markets = true\ndetect_copies = true\n") as site:
+        site.back_up()
+        lost = site.order()
+        for _ in range(2):
+            site.roll_back()
+            assert code_of(site.order) != 0
+            began = site.timeline()
+            assert began["cause"] == "COPIED_DATA"
+            assert "not reconciled" in page(site.address, "/healthz") and "\nlockstep_timeline_unreconciled 1" in page(site.address, "/metrics")
+            # A crash may leave the note behind.
+            site.restart(lambda position=began["lostAfter"]: (site.data / "loss-note").write_text(f"COPIED_DATA {position}\n"))
+            assert site.timeline()["timeline"] == began["timeline"]
+            site.reconcile()
+            assert page(site.address, "/healthz") == "ok\n"
+            assert lost < (lost := site.order())
+        (site.copy / "original").unlink()
+        site.roll_back()
+        assert site.timeline()["cause"] == "NONE"
+
+
+def test_only_a_reboot_before_a_clean_stop_can_lose_unsynced_entries(tmp_path):
+    with Site(tmp_path, 'sync = "none"\n') as site:
+        mark = site.data / "unsynced"
+        site.restart()
+        assert site.timeline()["cause"] == "NONE"
+        site.restart(lambda: mark.write_text(f"{mark.read_text().split()[0]} another-boot"))
+        assert site.timeline()["cause"] == "POWER_LOSS" and site.order() > 10**15
+        site.process.terminate()
+        assert site.process.wait() == 0 and not mark.exists()
+
+
+def test_only_a_key_that_moves_money_is_a_witness(tmp_path):
+    with Site(tmp_path) as site:
+        customer, admin = (api_at(site.address, site.keys[name]) for name in ("maker", "admin"))
+        customer.point, admin.point = FOREIGN_POINT, FOREIGN_POINT.upper()
+        customer.call("GET", "/api/v3/account")
+        assert [code_of(api.call, "GET", "/admin/v1/custody/terms") for api in (customer, admin)] == [-2015, -1130]
+        assert site.timeline()["cause"] == "NONE"
+        admin.point = FOREIGN_POINT
+        deposit = {"accountId": 2, "asset": "USDT", "amount": 1, "source": 77, "number": 1}
+        with pytest.raises(Unavailable, match="lacks this point"):
+            admin.call("POST", "/admin/v1/deposit", **deposit)
+        wait_until(lambda: site.timeline()["cause"] == "WITNESS")
+        assert not admin.call("POST", "/admin/v1/deposit", **deposit)["alreadyApplied"] and admin.point != FOREIGN_POINT
+
+
+def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_path):
+    with Site(tmp_path) as site:
+        custody = Custody(site.address, site.keys)
+        custody.admin.set_terms("PLAY", withdrawalFee=0)
+        custody.admin("POST", "custody/withdrawal-address", accountId=custody.account, network="PLAY", address=HOME)
+        expected = custody.admin.free(custody.account) - 200 + 7
+        custody.withdraw()
+        site.back_up()
+        custody = Custody(site.address, site.keys)
+        with ConnectorProcess(site.address, site.keys["admin"], tmp_path) as connector:
+            connector.chain.send(RESERVE, "USDT", "1000")
+            custody.withdraw()
+            wait_until(lambda: connector.log.read_text().count(" paid: ") == 2)
+            connector.chain.send(custody.capital("GET", "deposit/address", coin="USDT", network="PLAY")["address"], "USDT", "7")
+            wait_until(lambda: " credited: " in connector.log.read_text())
+
+        site.roll_back()
+        custody = Custody(site.address, site.keys)
+        with ConnectorProcess(site.address, site.keys["admin"], tmp_path):
+            wait_until(lambda: site.timeline()["cause"] == "WITNESS")
+        assert code_of(custody.withdraw) == -4019
+        (tmp_path / "payments.csv").write_text(play_chain(connector.file, "payments").stdout)
+        for _ in range(2):
+            site.reconcile("--custody", tmp_path / "payments.csv")
+            assert custody.admin.free(custody.account) == expected
+        with ConnectorProcess(site.address, site.keys["admin"], tmp_path):
+            custody.withdraw()
+            wait_until(lambda: connector.chain.holdings() == {"USDT": 707})
