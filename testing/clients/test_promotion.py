@@ -115,6 +115,15 @@ class Sites(TwoSites):
     def await_order(self, address):
         wait_until(lambda: self.order(address), TIMEOUT_S)
 
+    def timeline(self):
+        return PatientApi(self.standby_address, self.keys["admin"]).call("GET", "/admin/v1/timeline")
+
+    def reopen_promoted(self):
+        wait_until(lambda: "not reconciled" in page(self.standby_address, "/healthz"), TIMEOUT_S)
+        assert self.timeline()["cause"] == "PROMOTION" and self.order(self.standby_address) is None
+        PatientApi(self.standby_address, self.keys["admin"]).call("PUT", "/admin/v1/symbol/status", symbol="BTCUSDT", status="TRADING")
+        self.await_order(self.standby_address)
+
     def orders_at(self, address):
         """Maps client order ids to order ids."""
         found = {}
@@ -257,11 +266,13 @@ def test_a_site_is_cut_off_under_load_and_returns(sites):
     sites.kill_standby()
     report = promote(sites.standby_config)
     sites.start_standby()
-    sites.await_order(sites.standby_address)
+    sites.reopen_promoted()
 
     assert (report["complete"], report["fencedMembers"]) == (False, 0)
     end, = (symbol for symbol in report["symbols"] if symbol["symbol"] == "BTCUSDT")
-    missing = old_orders.keys() - sites.orders_at(sites.standby_address).keys()
+    new_orders = sites.orders_at(sites.standby_address)
+    assert min(new_orders[name] for name in new_orders.keys() - old_orders.keys()) > max(old_orders.values())
+    missing = old_orders.keys() - new_orders.keys()
     assert missing and missing == {name for name, number in old_orders.items() if number > end["lastOrderId"]} != old_orders.keys()
     assert all(order["transactTime"] >= report["time"] if order["clientOrderId"] in missing else order["transactTime"] <= report["time"] for order in accepted)
     assert all((fill["tradeId"] > end["lastTradeId"]) == (order["clientOrderId"] in missing) for order in accepted for fill in order["fills"])
@@ -345,6 +356,14 @@ def test_a_planned_switch_to_three_members_loses_nothing(sites):
     check_a_fix_session_continues(fix, sites.await_fix_port())
     Custody(sites.standby_address, sites.keys).withdraw()
     wait_until(lambda: all(sites.serves(member) and (sites.data / f"node{member}/predecessor-fence").exists() for member in (1, 2)), TIMEOUT_S)
+    assert sites.timeline()["cause"] == "NONE"
+
+    # The same seed is now a rollback.
+    sites.kill_standby()
+    assert cluster_command("restore", seed, "--replace", "--config", sites.standby_config).returncode == 0
+    start_three_from_seed(sites, seed)
+    sites.await_order(sites.standby_address)
+    assert sites.timeline()["cause"] == "RESTORE"
 
 
 @pytest.mark.parametrize("sites", [2], indirect=True)
@@ -375,7 +394,7 @@ def test_a_lease_stops_a_cluster_that_no_fence_reaches(sites):
     promote(sites.standby_config)
     assert sites.order(old) is None
     sites.start_standby()
-    sites.await_order(sites.standby_address)
+    sites.reopen_promoted()
     sites.set_cut(False)
     sites.await_health("fenced")
     assert cluster_command("waive-lease", "--config", sites.data / "node0.toml").returncode == 1
@@ -439,13 +458,8 @@ def test_lost_transfers_are_reconciled_as_the_page_says(clusters):
     assert (peer["cluster"], peer["sent"], peer["received"], [row["id"] for row in peer["open"]]) == ("B", 1, 0, [1])
     clusters.start_standby()
     wait_until(lambda: clusters._responds(f"http://{clusters.standby}/leaderz") and "BTC" in page(clusters.standby, "/api/v3/exchangeInfo"), TIMEOUT_S)
-    for amount in (2, 4):
-        new("POST", "transfer", **funds, amount=amount, to="B")
-    new("POST", "transfers/end", target="B", credited="1,2,3")
-    usdt, = (asset for asset in new("GET", "assets") if asset["asset"] == "USDT")
-    lost = {"cluster": "A", "number": 1, **funds, **usdt, "units": 8 * 10**usdt["scale"], "accountIsDisabled": False, "wasRefused": False}
-    new("POST", "transfers/in", source="B", settled=0, list=json.dumps({"clusters": [], "transfers": [lost], "more": False}))
     clusters.admin("cluster", "set", "A", f"{clusters.standby}/{clusters.standby_sbe}")
+    clusters.admin("reconcile", "--apply")
 
     new("POST", "transfer", **funds, amount=16, to="B")
     other("POST", "transfer", **funds, amount=32, to="A")

@@ -58,6 +58,7 @@ SUITES = {
     "hostile_test": rest(),
     "market_feed_test": rest(),
     "protocol_doc_test": rest(),
+    "witness_test": rest(),
     "purity_test": rest(),
     "sdk_package_test": rest(),
     "solvency_test": rest(),
