@@ -1163,7 +1163,7 @@
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="number" id="3" type="uint64"/>
-    <field name="nextNumber" id="4" type="uint64" description="In response to TransferIn, the number that the target expects next from this source"/>
+    <field name="nextNumber" id="4" type="uint64" description="In response to TransferIn, the number that the target expects next from this source. On the source, the tag of the timeline that sent the transfer"/>
     <field name="amount" id="5" type="int64"/>
     <field name="sentPosition" id="6" type="int64" description="Position of the TransferOut in the source's log; 0 on the target"/>
     <field name="sentTimeNs" id="7" type="int64" description="Time of the TransferOut; 0 on the target"/>

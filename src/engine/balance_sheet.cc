@@ -7,6 +7,7 @@
 #include "engine/events/postings.h"
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/margin.h"
+#include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 #include "lockstep_sbe/SymbolRole.h"
@@ -112,6 +113,11 @@ BalanceSheet BalanceSheetOf(const EngineParts& parts) {
     sheet.migrations.push_back(
         {migration.symbol, migration.number, std::string(migration.Cluster()),
          static_cast<sbe::SymbolRole::Value>(migration.role), migration.parts});
+  }
+  sheet.rules = state.rules();
+  std::uint64_t place = 0;
+  for (TimelineFact fact; NextTimelineFact(state, place, fact);) {
+    sheet.facts.push_back(fact);
   }
   return sheet;
 }

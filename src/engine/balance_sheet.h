@@ -10,6 +10,7 @@
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/SymbolRole.h"
 #include "protocol/custody.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -54,6 +55,9 @@ struct BalanceSheet {
   std::vector<Peer> peers;
   std::vector<Payment> withdrawals;  // open ones; their amounts and fees add up to WITHDRAWALS
   std::vector<Migration> migrations;
+  // For a comparison with other clusters.
+  std::uint32_t rules = 0;
+  std::vector<TimelineFact> facts;
 };
 
 // Cost of both: linear in accounts times assets.

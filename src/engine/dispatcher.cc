@@ -62,7 +62,9 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       sessions_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
                 orders_),
       sweeps_(parts_.state, parts_.current, parts_.events, parts_.requests, parts_.matcher),
-      look_ahead_(parts_.state, parts_.requests, parts_.perpetuals) {}
+      look_ahead_(parts_.state, parts_.requests, parts_.perpetuals),
+      timelines_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
+                 migrations_) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
                        std::span<const std::byte> entry) {
@@ -86,7 +88,7 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
   if (state.orders.attributes.totals().triggered != 0 || previous_second != state.clock.second ||
       state.countdowns.NextDeadlineNs() <= state.clock.now_ns || parts_.perpetuals.HasWork() ||
       sessions_.HasDeadConnections() || state.HasPendingWork()) [[unlikely]] {
-    RunDueWork(previous_second);
+    RunDueWork(previous_second, entry);
   }
   std::uint16_t index = 0;
   std::span<const LookAhead::Upcoming> next;
@@ -117,7 +119,7 @@ std::int64_t Dispatcher::NextDeadlineNs() const {
                    needs_every_second ? next_second_ns : INT64_MAX});
 }
 
-void Dispatcher::RunDueWork(std::uint32_t previous_second) {
+void Dispatcher::RunDueWork(std::uint32_t previous_second, std::span<const std::byte> entry) {
   EventWriter& events = parts_.events;
   const bool is_new_second = previous_second != parts_.state.clock.second;
   if (is_new_second) {
@@ -128,6 +130,11 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second) {
   }
   const bool runs_risk = parts_.state.suspended == SuspendedWork::kNone;
   events.BeginCommand(UINT16_MAX, EventWriter::kNoCommand);
+  if (const auto first = EntryReader(entry).Next();
+      first.size() >= kSmallestCommandBytes &&
+      ReadMessageHeader(first).template_id == sbe::TimelineStep::sbeTemplateId()) {
+    timelines_.BeginEarly(first);
+  }
   sessions_.RunDueWork(previous_second);
   if (runs_risk) {
     parts_.perpetuals.BeginEntry(is_new_second);
@@ -157,6 +164,9 @@ RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
     });
   }
   const RejectReason reason = admin_.SetSymbolStatus(command);
+  if (reason == RejectReason::NONE) {
+    timelines_.ForgetClosure(parts_.current.context.symbol_id);
+  }
   ResumeTimedWork(state);
   return reason;
 }
@@ -365,6 +375,11 @@ RejectReason Dispatcher::DispatchOther(std::span<const std::byte> command) {
   if (parts_.current.context.template_id == sbe::SessionStep::sbeTemplateId()) {
     return sessions_.Step(command);
   }
+  if (parts_.state.timeline != nullptr &&
+      MustWaitForReconciliation(TimelineOf(parts_.state), command)) {
+    return Reporter(parts_.state, parts_.current, parts_.events)
+        .RejectCommand(RejectReason::NOT_RECONCILED);
+  }
   if (FamilyOf(parts_.current.context.template_id) == CommandFamily::kMigration) {
     return migrations_.Apply(command);
   }
@@ -433,6 +448,8 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
       return withdrawals_.Request(command);
     case sbe::AdvanceWithdrawal::sbeTemplateId():
       return withdrawals_.Advance(command);
+    case sbe::TimelineStep::sbeTemplateId():
+      return timelines_.Step(command);
     case sbe::CollectFunds::sbeTemplateId():
       return house_.CollectFunds(command);
     case sbe::ClosePositions::sbeTemplateId():

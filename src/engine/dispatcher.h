@@ -23,6 +23,7 @@
 #include "engine/migration/migration_commands.h"
 #include "engine/state/current_command.h"
 #include "engine/state/request_outcome.h"
+#include "engine/timeline/timeline_commands.h"
 #include "protocol/shape.h"
 
 namespace lockstep {
@@ -45,7 +46,8 @@ class Dispatcher {
  private:
   // Runs the work that time or an earlier entry has left: sessions, risk, countdowns, cancels,
   // auctions and stops.
-  [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second);
+  [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second,
+                                    std::span<const std::byte> entry);
   // A market that reopens after a halting entry first loses the orders that were due to end.
   RejectReason SetSymbolStatus(std::span<const std::byte> command);
   // Activates the pool sizes and the rules that the entry has set.
@@ -89,6 +91,7 @@ class Dispatcher {
   LookAhead look_ahead_;
   RequestOutcome unremembered_{};  // takes the outcome of a request that has no slot
   bool is_outgrown_ = false;
+  TimelineCommands timelines_;
 };
 
 }  // namespace lockstep

@@ -1,6 +1,7 @@
 #include "engine/matching_engine.h"
 
 #include <cstring>
+#include <utility>
 
 #include "base/assert.h"
 #include "base/os/large_buffer.h"
@@ -14,6 +15,7 @@
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/ledger.h"
+#include "engine/timeline/loss_guards.h"
 
 namespace lockstep {
 namespace {
@@ -99,10 +101,12 @@ Status MatchingEngine::LoadSnapshot(SnapshotReader& reader) {
   larger.SetSizes(LargerOf(larger.Sizes(), header.NeededSizes()));
   if (larger.Sizes() != parts().state.engine_limits().Sizes()) {
     dispatcher_ = std::make_unique<Dispatcher>(larger, sink_);
+    parts().state.timeline_listener = &timeline_listener_;
   }
   Status status = LoadState(parts(), header, reader);
   if (status.ok()) {
     WriteImage();
+    PublishTimeline(parts().state);
   }
   return status;
 }
@@ -116,6 +120,7 @@ void MatchingEngine::Grow() {
   EngineLimits larger = parts().state.engine_limits();
   larger.SetSizes(LargerOf(larger.Sizes(), parts().state.sizes()));
   dispatcher_ = std::make_unique<Dispatcher>(larger, sink_);
+  parts().state.timeline_listener = &timeline_listener_;
   SnapshotHeader header{};
   Status loaded = ReadSnapshotHeader(snapshot, UINT32_MAX, header);
   loaded = loaded.ok() ? LoadState(parts(), header, snapshot) : loaded;
@@ -187,6 +192,17 @@ std::vector<Debt> MatchingEngine::Debts() const {
   parts().perpetuals.AppendDebts(debts);
   return debts;
 }
+
+// ---- the timeline ----
+
+TimelineState MatchingEngine::Timeline() const { return TimelineOf(parts().state); }
+
+void MatchingEngine::SetTimelineListener(std::function<void(const TimelineView&)> listener) {
+  timeline_listener_ = std::move(listener);
+  parts().state.timeline_listener = &timeline_listener_;
+}
+
+void MatchingEngine::GuardLostTail() { lockstep::GuardLostTail(parts().state); }
 
 // ---- memory ----
 

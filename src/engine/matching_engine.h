@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <span>
 #include <vector>
@@ -22,6 +23,7 @@
 #include "engine/balance_sheet.h"
 #include "engine/config/engine_limits.h"  // IWYU pragma: export
 #include "engine/state/debt.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -73,6 +75,12 @@ class MatchingEngine final : public StateMachine {
   [[nodiscard]] ServiceRecords& OpenRecords();
   void TakeRecordsFrom(MatchingEngine& later);
 
+  [[nodiscard]] TimelineState Timeline() const;
+  // The listener runs on the engine's thread, after a snapshot is loaded and after each change.
+  void SetTimelineListener(std::function<void(const TimelineView&)> listener);
+  // Changes the state outside the log, as for a seed: see timeline/loss_guards.h.
+  void GuardLostTail();
+
   // Prefaults part of the memory that the next million commands need. Returns false once all of
   // that memory is committed.
   bool PrefaultMemory();
@@ -96,6 +104,7 @@ class MatchingEngine final : public StateMachine {
   std::unique_ptr<Dispatcher> dispatcher_;
   const std::span<const std::byte> needed_soon_;  // the memory for PrefaultMemory
   std::size_t prefaulted_ = 0;
+  std::function<void(const TimelineView&)> timeline_listener_;
 };
 
 }  // namespace lockstep

@@ -12,6 +12,7 @@
 #include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/order_visits.h"
+#include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/BookAction.h"
 
 namespace lockstep {
@@ -84,6 +85,12 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
   }
   if (context.account == 0 && kind == kAccountList) {
     return QueryAccountList(parts_, after, codec.orderId() != 0);
+  }
+  if (context.account == 0 && kind == kTimeline) {
+    return QueryTimeline(state_, events_, after, rows);
+  }
+  if (context.account == 0 && kind == kReceipt) {
+    return QueryReceipt(state_, events_, codec.orderId(), codec.getOrigClientOrderIdAsStringView());
   }
   if (context.account == 0 && kind == kRisk) {
     return QueryRisk(parts_, after, codec.orderId());

@@ -37,6 +37,8 @@
 #include "lockstep_sbe/SessionEvent.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/TimelineReport.h"
+#include "lockstep_sbe/TimelineRow.h"
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
@@ -177,6 +179,8 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::MarginRow::sbeTemplateId():
     case sbe::OpenInterestRow::sbeTemplateId():
     case sbe::PositionsClosed::sbeTemplateId():
+    case sbe::TimelineReport::sbeTemplateId():
+    case sbe::TimelineRow::sbeTemplateId():
       Hold(template_id, message);
       break;
     default:

@@ -45,7 +45,8 @@ void PutTransfer(std::span<const std::byte> event, RowBatch& rows) {
                   .asset = AssetId(report.asset()),
                   .amount = report.amount(),
                   .time_ns = report.sentTimeNs(),
-                  .state = report.state()},
+                  .state = report.state(),
+                  .timeline_tag = static_cast<std::uint16_t>(report.nextNumber())},
                  value);
   rows.Put(HistoryKey::OfTransfersTo(AccountId(report.header().account()),
                                      report.getClusterAsStringView())

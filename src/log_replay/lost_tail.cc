@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 
-#include <algorithm>
 #include <expected>
 #include <memory>
 #include <utility>
@@ -10,19 +9,15 @@
 #include "base/event_sink.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
-#include "base/time_units.h"
 #include "engine/balance_sheet.h"
 #include "engine/config/pool_sizes.h"
-#include "engine/custody/custody_tables.h"
 #include "engine/engine_parts.h"
-#include "engine/sessions/session_table.h"
 #include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_loader.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/debt.h"
-#include "lockstep_sbe/PaymentState.h"
+#include "engine/timeline/loss_guards.h"
 #include "lockstep_sbe/SymbolRole.h"
-#include "protocol/timeline/timeline.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 
@@ -80,8 +75,7 @@ class SeedState {
     return summary;
   }
 
-  [[nodiscard]] CustodyTables* custody() { return parts_->state.custody.get(); }
-  [[nodiscard]] SessionTable* sessions() { return parts_->state.sessions.get(); }
+  GuardedParts Guard() { return GuardLostTail(parts_->state); }
 
  private:
   const SnapshotStore snapshots_;
@@ -90,40 +84,6 @@ class SeedState {
   std::unique_ptr<EngineParts> parts_;
   SnapshotMetadata metadata_;
 };
-
-void GuardCustody(CustodyTables& custody, std::int64_t time_ns) {
-  // A lost withdrawal is back in its account, and could be withdrawn again.
-  for (auto [key, terms] : custody.terms.rows()) {
-    terms.withdraw_enabled = 0;
-    custody.terms.Put(key, terms);
-  }
-  // An unclaimed withdrawal may have been paid, and a cancel would refund it.
-  for (auto [key, withdrawal] : custody.withdrawals.rows()) {
-    if (withdrawal.state != sbe::PaymentState::CLAIMED) {
-      withdrawal.state = sbe::PaymentState::CLAIMED;
-      withdrawal.approvals_missing = 0;
-      withdrawal.counterparty = kParkingClaimant;
-      custody.withdrawals.Put(key, withdrawal);
-    }
-  }
-  // An unused address may have been given to a customer, whose deposits would reach another.
-  for (auto [key, pool] : custody.pools.rows()) {
-    pool.assigned = pool.supplied;
-    custody.pools.Put(key, pool);
-  }
-  // A connector would take a reused id as paid. Microseconds pass faster than ids are used, and
-  // still fit JavaScript's integers.
-  custody.last_payment_id =
-      std::max(custody.last_payment_id, static_cast<std::uint64_t>(time_ns / kNsPerUs));
-}
-
-// A client may have seen numbers that the new cluster gives to other messages, and would skip those.
-void GuardSessions(SessionTable& table) {
-  for (auto [key, session] : table.sessions.rows()) {
-    session.needs_reset = 1;
-    table.sessions.Put(key, session);
-  }
-}
 
 }  // namespace
 
@@ -135,14 +95,9 @@ Result<SeedSummary> EndLogAtSnapshot(const std::string& directory, std::int64_t 
   if (tail == LogTail::kComplete) {
     return summary;
   }
-  if (seed.custody() != nullptr && !seed.custody()->terms.rows().empty()) {
-    GuardCustody(*seed.custody(), summary.time_ns);
-    summary.guards_custody = true;
-  }
-  if (seed.sessions() != nullptr && !seed.sessions()->sessions.rows().empty()) {
-    GuardSessions(*seed.sessions());
-    summary.guards_sessions = true;
-  }
+  const GuardedParts guarded = seed.Guard();
+  summary.guards_custody = guarded.custody;
+  summary.guards_sessions = guarded.sessions;
   LOCKSTEP_RETURN_IF_ERROR(summary.is_guarded() ? seed.Save() : Status::Ok());
   return summary;
 }

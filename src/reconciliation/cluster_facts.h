@@ -2,9 +2,12 @@
 // GET /admin/v1/timeline.
 #pragma once
 
+#include <array>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/status.h"
@@ -13,6 +16,14 @@
 namespace lockstep {
 
 inline constexpr std::string_view kTimelinePath = "/admin/v1/timeline";
+inline constexpr std::size_t kMaxReceiptsPerRequest = 25;
+// The parameters of a POST that set a step's options.
+inline constexpr auto kTimelineOptionNames =
+    std::to_array<std::pair<std::string_view, std::uint8_t>>(
+        {{"closeMarkets", kTimelineClosesMarkets},
+         {"resumeWithdrawals", kTimelineResumesWithdrawals},
+         {"sent", kTimelineSent},
+         {"credited", kTimelineCredited}});
 
 struct ClusterFacts {
   std::string name{};

@@ -18,7 +18,7 @@ struct ClusterRepair {
   TimelineRequest step;
 };
 
-// Where a symbol that has ever migrated belongs.
+// Where a spot symbol belongs.
 struct SymbolOwner {
   std::uint32_t symbol_id = 0;
   std::string symbol;

@@ -63,7 +63,7 @@ struct MoneyReport {
   struct Shortfall {
     std::uint64_t account = 0;
     std::uint32_t asset = 0;
-    std::int64_t amount = 0;  // negative: no cluster could credit it
+    std::int64_t amount = 0;
     std::string text;
   };
 

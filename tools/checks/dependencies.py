@@ -29,6 +29,7 @@ LIBRARIES = {
     "auth/feed": "net protocol auth client",
     "etcd": "net protocol auth client",
     "store": "net protocol engine auth client etcd",
+    "reconciliation": "net protocol client",
     "routing": "net protocol client",
     "client_sdk": "net protocol client routing",
     "gateway": "protocol auth",
@@ -48,7 +49,7 @@ LIBRARIES = {
     "gateway/fix/durable": "protocol history gateway gateway/fix/codec gateway/fix/session gateway/fix/standard",
     "gateway/fix/server": "net protocol auth market_data gateway gateway/fix/codec gateway/fix/session gateway/fix/plain gateway/fix/market "
                           "gateway/fix/binance gateway/fix/durable",
-    "gateway/admin": "net protocol auth audit history routing gateway gateway/api gateway/ledger",
+    "gateway/admin": "net protocol auth audit history reconciliation routing gateway gateway/api gateway/ledger",
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
     "relay": "net protocol routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
@@ -71,9 +72,9 @@ LIBRARIES = {
 LAYERS = {
     "base": ". os logger threads",
     "net": "tls . client",
-    "protocol": ". text",
-    "engine": "config memory book accounts|custody|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
-              "migration snapshot .",
+    "protocol": ". text|timeline",
+    "engine": "config memory book accounts|custody|losses|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation "
+              "perpetual commands migration timeline snapshot .",
     "sequencer": ". skip",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",

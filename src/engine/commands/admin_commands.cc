@@ -9,6 +9,7 @@
 #include "engine/commands/command_decoder.h"
 #include "engine/commands/second_operator.h"
 #include "lockstep_sbe/AccountTerm.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -69,6 +70,7 @@ RejectReason AdminCommands::CreateSymbol(std::span<const std::byte> command) {
   }
 
   Symbol& symbol = symbols[state_.AddSymbol(record)];
+  symbols.RaiseIds(symbol, TimelineOf(state_).id_floor);  // a lost tail may have had the symbol
   state_.SetLimits(symbol, limits);
   reporter_.PublishDefinition(symbol);
   if (symbol.IsInAuction()) {
@@ -93,7 +95,7 @@ RejectReason AdminCommands::SetSymbolStatus(std::span<const std::byte> command) 
   if (!IsKnownTradingStatus(state_.rules(), status)) {
     return RejectReason::INVALID_DEFINITION;
   }
-  Symbol& symbol = state_.symbols[slot];
+  const Symbol& symbol = state_.symbols[slot];
   if (state_.migrations.IsElsewhere(symbol.record.id)) {
     return RejectReason::SYMBOL_MOVES;
   }
@@ -102,7 +104,13 @@ RejectReason AdminCommands::SetSymbolStatus(std::span<const std::byte> command) 
       (status == TradingStatus::CLOSED || status == TradingStatus::AUCTION || symbol.IsClosed())) {
     return RejectReason::INVALID_DEFINITION;
   }
+  ChangeStatus(slot, status);
+  return RejectReason::NONE;
+}
 
+void AdminCommands::ChangeStatus(SymbolSlot slot, std::uint8_t status) {
+  using TradingStatus = sbe::TradingStatus;
+  Symbol& symbol = state_.symbols[slot];
   if (symbol.IsClosed() && status != TradingStatus::CLOSED) {
     reporter_.Unsolicited([&] { matcher_.mass_cancels().CancelFrozenOrders(slot); });
   }
@@ -120,7 +128,6 @@ RejectReason AdminCommands::SetSymbolStatus(std::span<const std::byte> command) 
     matcher_.auctions().EndAuction(symbol);
   }
   reporter_.PublishDefinition(symbol);  // the response is a command's last event
-  return RejectReason::NONE;
 }
 
 RejectReason AdminCommands::SetSymbolRules(std::span<const std::byte> command) {

@@ -35,6 +35,8 @@ class AdminCommands {
   // These two require that the caller has looked up the current command's symbol.
   RejectReason SetSymbolStatus(std::span<const std::byte> command);
   RejectReason SetSymbolRules(std::span<const std::byte> command);
+  // Requires a status that SetSymbolStatus would accept.
+  void ChangeStatus(SymbolSlot slot, std::uint8_t status);
 
   // ---- accounts ----
 

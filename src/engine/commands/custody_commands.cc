@@ -10,6 +10,7 @@
 #include "base/time_units.h"
 #include "engine/checks/share_checks.h"
 #include "engine/commands/second_operator.h"
+#include "engine/losses/timeline_tables.h"
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
 #include "lockstep_sbe/CreditDeposit.h"
@@ -52,7 +53,11 @@ RejectReason CustodyCommands::SetTerms(std::span<const std::byte> command) {
     return RejectReason::EXCHANGE_FULL;
   }
 
-  custody.terms.Put(NetworkKey(terms.asset, terms.network), terms);
+  const TableKey key = NetworkKey(terms.asset, terms.network);
+  custody.terms.Put(key, terms);
+  if (state_.timeline != nullptr && state_.timeline->suspended_terms.Find(key) != nullptr) {
+    state_.timeline->suspended_terms.Erase(key);  // the operator has decided
+  }
   if (FindPool(terms.network) == nullptr) {
     custody.pools.Put(NetworkKey(0, terms.network), {});
   }

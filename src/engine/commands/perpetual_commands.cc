@@ -5,8 +5,10 @@
 
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
+#include "engine/losses/timeline_tables.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/accounts.h"
+#include "engine/state/order_visits.h"
 
 namespace lockstep {
 namespace {
@@ -149,8 +151,12 @@ RejectReason PerpetualCommands::SetContract(std::span<const std::byte> command) 
   }
   if (is_new) {
     const std::uint64_t fund = codec.fundAccount();
-    if (symbol.record.last_order_id != 0 || symbol.record.id > kMaxContractId ||
-        codec.firstMark() <= 0 || codec.firstMark() > limits::kMaxAmount || fund == 0) {
+    const std::uint64_t id_floor = TimelineOf(state_).id_floor;
+    const bool is_unused = symbol.record.last_order_id == id_floor &&
+                           symbol.record.last_price_ticks == 0 &&
+                           FirstOpenOrder(state_.orders, symbol) == kNoOrder;
+    if (!is_unused || symbol.record.id > kMaxContractId || codec.firstMark() <= 0 ||
+        codec.firstMark() > limits::kMaxAmount || fund == 0) {
       return RejectReason::INVALID_DEFINITION;
     }
     if (state_.accounts.Find(fund) != kNoAccount ||
@@ -160,6 +166,7 @@ RejectReason PerpetualCommands::SetContract(std::span<const std::byte> command) 
     if (!state_.HasRoomForAccount() || !state_.HasRoomForPair()) {
       return RejectReason::EXCHANGE_FULL;
     }
+    state_.symbols.SetLastOrderId(symbol, id_floor / kMicrosecondsPerContractOrder);
     contract.fund = state_.accounts.Add(fund, sbe::AccountStatus::DISABLED);
     reporter_.ReportAccount(contract.fund);
     state_.orders.pairs.Add(contract.fund, slot);

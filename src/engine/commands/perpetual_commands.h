@@ -28,14 +28,14 @@ class PerpetualCommands {
   // Executes one of the four commands. Requires that the current command's context and
   // `parties.symbol` are set. Returns NONE, or the reason for which the caller writes a Reject.
   RejectReason Execute(std::span<const std::byte> command);
+  // Transfers from the account's spot balance to its futures wallet; a negative amount goes back.
+  RejectReason TransferToWallet(AccountSlot account, std::int64_t amount);
 
  private:
   RejectReason SetContract(std::span<const std::byte> command);
   RejectReason DelistContract();
   RejectReason PostPrice(std::span<const std::byte> command);
   RejectReason ChangePosition(std::span<const std::byte> command);
-  // Transfers from the account's spot balance to its futures wallet; a negative amount goes back.
-  RejectReason TransferToWallet(AccountSlot account, std::int64_t amount);
   // Pays from the account's futures wallet into the contract's insurance fund.
   RejectReason PayFund(AccountSlot account, SymbolSlot symbol, std::int64_t amount);
 

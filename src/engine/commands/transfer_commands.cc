@@ -2,13 +2,38 @@
 
 #include <algorithm>
 
+#include "base/continuity_guards.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
+#include "engine/losses/timeline_tables.h"
 
 namespace lockstep {
 namespace {
 
 using TransferState = sbe::TransferState;
+
+CrossingKey ArrivalOf(const TransferResponse& transfer) {
+  return {.peer = PeerKey(transfer.cluster),
+          .number = transfer.number,
+          .account = transfer.account,
+          .asset = transfer.asset};
+}
+
+// Whether this cluster knows the number as another transfer's. `refused`: its slot, or 0.
+bool IsNumberReused(const EngineState& state, const TransferResponse& repeat,
+                    std::uint32_t refused) {
+  if (state.rules() < kRulesOfTimelines || !HasGuard(ContinuityGuard::kTransferHash)) {
+    return false;
+  }
+  if (refused != 0) {
+    const Transfer& first = state.transfers[refused];
+    return first.account != repeat.account || first.asset != repeat.asset ||
+           first.amount != repeat.amount;
+  }
+  const CrossingKey key = ArrivalOf(repeat);
+  return state.timeline != nullptr && !state.timeline->crossings.IsForgotten(key) &&
+         state.timeline->crossings.AmountOf(key) != repeat.amount;
+}
 
 }  // namespace
 
@@ -47,6 +72,8 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   ++state_.customers.Payments(account).transfers;
   pair = pair == 0 ? state_.transfers.AddPair(target) : pair;
   const std::int64_t amount = std::min(free, codec.amount());
+  const std::uint64_t timeline = TimelineOf(state_).id;
+  const auto tag = static_cast<std::uint16_t>(timeline == 0 ? 0 : timeline % UINT16_MAX + 1);
   const std::uint64_t number =
       state_.transfers.Send({.number = 0,
                              .account = current_.context.account,
@@ -58,7 +85,7 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
                              .older = 0,
                              .newer = 0,
                              .reason = 0,
-                             .reserved = 0,
+                             .timeline_tag = tag,
                              .reserved2 = 0});
   reporter_.ChangeBalance({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
                            .account = account,
@@ -69,6 +96,7 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
                            .note = target});
   reporter_.events().WriteTransferReport({.state = TransferState::SENT,
                                           .number = number,
+                                          .next_number = tag,
                                           .account = current_.context.account,
                                           .amount = amount,
                                           .sent_log_position = state_.clock.log_position,
@@ -77,6 +105,7 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
                                           .cluster = target});
   current_.outcome.order_id = number;
   current_.outcome.cumulative_lots = amount;
+  current_.outcome.cumulative_quote = tag;
   return RejectReason::NONE;
 }
 
@@ -135,7 +164,9 @@ RejectReason TransferCommands::TransferIn(std::span<const std::byte> command) {
     response.state = TransferState::NOT_NEXT;
   } else if (number < next) {
     const std::uint32_t refused = state_.transfers.FindRefused(pair, number);
-    response.state = refused == 0 ? TransferState::CREDITED : TransferState::REFUSED;
+    response.state = IsNumberReused(state_, response, refused) ? TransferState::CONFLICT
+                     : refused == 0                            ? TransferState::CREDITED
+                                                               : TransferState::REFUSED;
     response.reason = state_.transfers[refused].reason;
   } else {
     Credit(codec, pair, response);
@@ -155,6 +186,9 @@ void TransferCommands::Credit(const sbe::TransferIn& codec, std::uint32_t pair,
       reporter_.ReportAccount(account);
     }
     state_.transfers.Receive(pair);
+    if (state_.rules() >= kRulesOfTimelines) {
+      OpenTimeline(state_).crossings.Add(ArrivalOf(response), response.amount);
+    }
     state_.ledger.AddDeposit(asset, response.amount);
     reporter_.ChangeBalance({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
                              .account = account,
@@ -174,7 +208,7 @@ void TransferCommands::Credit(const sbe::TransferIn& codec, std::uint32_t pair,
                              .older = 0,
                              .newer = 0,
                              .reason = static_cast<std::uint16_t>(reason),
-                             .reserved = 0,
+                             .timeline_tag = 0,
                              .reserved2 = 0});
     response.state = TransferState::REFUSED;
     response.reason = reason;
@@ -200,6 +234,14 @@ void TransferCommands::EndTransfer(std::string_view target, std::uint64_t number
   state_.transfers.Finish(slot);
   --state_.customers.Payments(state_.accounts.Find(transfer.account)).transfers;
   if (is_credited) {
+    if (state_.rules() >= kRulesOfTimelines) {
+      OpenTimeline(state_).crossings.Add({.peer = PeerKey(target),
+                                          .number = number,
+                                          .account = transfer.account,
+                                          .asset = transfer.asset,
+                                          .is_sent = 1},
+                                         transfer.amount);
+    }
     state_.ledger.AddDeposit(asset, -transfer.amount);
     reporter_.Post({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
                     .book = sbe::LedgerBook::IN_TRANSIT,
@@ -220,6 +262,7 @@ void TransferCommands::EndTransfer(std::string_view target, std::uint64_t number
   reporter_.events().WriteTransferReport(
       {.state = is_credited ? TransferState::FINISHED : TransferState::RETURNED,
        .number = number,
+       .next_number = transfer.timeline_tag,
        .account = transfer.account,
        .amount = transfer.amount,
        .sent_log_position = transfer.sent_log_position,

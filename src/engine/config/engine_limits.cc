@@ -21,6 +21,7 @@ EngineLimits EngineLimits::ForTests() {
           .hash_seed = 0,
           .prefault = false,
           .newest_rules = UINT32_MAX,
+          .crossings_kept = 16'384,
           .writes_postings = false};
 }
 

@@ -43,6 +43,8 @@ struct EngineLimits {
   std::uint32_t contract_orders_of_account = 10'000;
   std::uint32_t reducing_orders_of_pair = 1'000;
   std::uint32_t liquidation_reports_in_entry = 10'000;
+  // The same for the crossings that a cluster remembers.
+  std::uint32_t crossings_kept = 1U << 20;
   // A bit for each FairLimit that this engine leaves out. Only tests set it.
   std::uint32_t omitted_fair_limits = 0;
   // The safeguards of rules 8 that this engine leaves out. Only tests set it.

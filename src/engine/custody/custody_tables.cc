@@ -114,6 +114,7 @@ void CustodyTables::ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns) 
       }
     }
     expiry_.horizon_s = std::max<std::uint64_t>(expiry_.horizon_s, oldest->arrived_s);
+    expiry_.withdrawal = std::max(expiry_.withdrawal, oldest->withdrawal);
     expiring_.Erase(place);
   }
 }
@@ -128,9 +129,9 @@ std::uint32_t CustodyTables::NeededAccounts() const {
 std::uint64_t CustodyTables::Digest() const {
   std::uint64_t digest = last_payment_id;
   ForEachTable(*this, [&](const auto& table) { digest = Mix(digest, table.digest()); });
-  return expiry_.queued == 0
-             ? digest
-             : Mix(Mix(digest, expiring_.digest()), expiry_.queued, expiry_.horizon_s);
+  return expiry_.queued == 0 ? digest
+                             : Mix(Mix(digest, expiring_.digest(), expiry_.withdrawal),
+                                   expiry_.queued, expiry_.horizon_s);
 }
 
 bool CustodyTables::Write(SnapshotWriter& writer) const {

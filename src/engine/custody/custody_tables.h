@@ -92,6 +92,7 @@ class CustodyTables {
   [[nodiscard]] bool MayHaveExpired(std::uint32_t arrived_s) const {
     return expiry_.horizon_s != 0 && arrived_s <= expiry_.horizon_s;
   }
+  [[nodiscard]] std::uint64_t last_expired_withdrawal() const { return expiry_.withdrawal; }
 
   [[nodiscard]] std::uint32_t NeededAccounts() const;
   [[nodiscard]] std::uint64_t Digest() const;
@@ -110,8 +111,9 @@ class CustodyTables {
 
  private:
   struct Expiry {
-    std::uint64_t queued = 0;     // payments so far; 0: snapshots and digests omit the queue
-    std::uint64_t horizon_s = 0;  // the latest arrival of a deposit whose receipt has expired
+    std::uint64_t queued = 0;      // payments so far; 0: snapshots and digests omit the queue
+    std::uint64_t horizon_s = 0;   // the latest arrival of a deposit whose receipt has expired
+    std::uint64_t withdrawal = 0;  // the highest id whose outcome has expired
   };
 
   Expiry expiry_;

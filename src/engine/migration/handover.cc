@@ -1,5 +1,6 @@
 #include "engine/migration/handover.h"
 
+#include "engine/losses/timeline_tables.h"
 #include "engine/state/order_locks.h"
 #include "engine/state/order_visits.h"
 #include "lockstep_sbe/BookAction.h"
@@ -13,13 +14,13 @@ void CountExportedLock(OrderTable& orders, const Symbol& symbol, OrderSlot slot,
 }
 
 std::uint32_t DropParts(EngineState& state, EventWriter& events, Symbol& symbol,
-                        std::uint32_t max_parts, bool are_locked) {
+                        std::uint32_t max_parts, const SymbolMigration* exported) {
   std::uint32_t removed = 0;
   for (OrderSlot slot = FirstOpenOrder(state.orders, symbol); slot != 0 && removed < max_parts;
        slot = FirstOpenOrder(state.orders, symbol)) {
-    if (are_locked) {
+    if (exported != nullptr) {
       CountExportedLock(state.orders, symbol, slot, -1);
-      HandOverLock(state, events, symbol, slot, -1);
+      HandOverLock(state, events, symbol, slot, -1, *exported);
     }
     removed += DropOrder(state.orders, events, symbol, slot);
   }
@@ -39,12 +40,21 @@ void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol) {
 }
 
 void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol, OrderSlot slot,
-                  int sign) {
+                  int sign, const SymbolMigration& migration) {
   const Order& order = state.orders[slot];
   const std::uint32_t asset = symbol.LockedAsset(order.side);
   const std::int64_t locked = sign * AttributedLock(state.orders, symbol, slot);
   state.ledger.AddLocked(order.account, asset, locked);
   state.ledger.AddDeposit(asset, locked);
+  if (locked != 0 && state.rules() >= kRulesOfTimelines) {
+    OpenTimeline(state).crossings.Add({.peer = PeerKey(migration.Cluster()),
+                                       .number = migration.number,
+                                       .account = state.accounts[order.account].id,
+                                       .asset = state.assets[asset].id,
+                                       .symbol = symbol.record.id,
+                                       .is_sent = sign < 0 ? 1U : 0U},
+                                      sign * locked);
+  }
   WritePosting(state, events,
                {.reason = sbe::LedgerReason::MIGRATION,
                 .account = order.account,
@@ -85,12 +95,12 @@ std::uint32_t DropOrder(OrderTable& orders, EventWriter& events, Symbol& symbol,
 }
 
 std::uint32_t DropExportedParts(EngineState& state, EventWriter& events, Symbol& symbol,
-                                std::uint32_t max_parts) {
-  return DropParts(state, events, symbol, max_parts, true);
+                                std::uint32_t max_parts, const SymbolMigration& migration) {
+  return DropParts(state, events, symbol, max_parts, &migration);
 }
 
 void DropImportedParts(EngineState& state, EventWriter& events, Symbol& symbol) {
-  DropParts(state, events, symbol, UINT32_MAX, false);
+  DropParts(state, events, symbol, UINT32_MAX, nullptr);
 }
 
 }  // namespace lockstep

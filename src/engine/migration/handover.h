@@ -24,7 +24,7 @@ void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol);
 
 // Brings the funds that an order locks into this cluster (sign 1), or takes them out (-1).
 void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol, OrderSlot slot,
-                  int sign);
+                  int sign, const SymbolMigration& migration);
 
 // Fills PairTable::Exported for a symbol that has migrated away. DropExportedParts keeps it current.
 void SumExportedLocks(OrderTable& orders, const Symbol& symbol);
@@ -36,7 +36,7 @@ std::uint32_t DropOrder(OrderTable& orders, EventWriter& events, Symbol& symbol,
 // Removes about `max_parts` parts of a symbol whose migration is done: first its orders with the
 // funds that they lock, then its auction. Returns the number of parts that it has removed.
 std::uint32_t DropExportedParts(EngineState& state, EventWriter& events, Symbol& symbol,
-                                std::uint32_t max_parts);
+                                std::uint32_t max_parts, const SymbolMigration& migration);
 
 // Removes all orders, and the auction, of a symbol whose orders lock no funds yet.
 void DropImportedParts(EngineState& state, EventWriter& events, Symbol& symbol);

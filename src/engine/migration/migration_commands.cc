@@ -7,6 +7,7 @@
 #include "engine/migration/migrated_requests.h"
 #include "engine/state/order_visits.h"
 #include "lockstep_sbe/MoveStep.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -76,23 +77,19 @@ RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
   } else if (step == Step::EXPORT_SYMBOL && (is_leaving || (is_next && before == Role::OPEN))) {
     Freeze(migration);
   } else if (step == Step::OPEN_IMPORTED && is_last && before == Role::COMING) {
+    migration.SetCluster(cluster);
     rejection = OpenImported(migration, codec.parts(), codec.hash());
   } else if (step == Step::IMPORT_BACK && is_last && before == Role::COMING) {
-    migration.role = Role::AWAY;
-    migration.parts = 0;
-    DropImportedParts(state_, events_, CurrentSymbol());
-    WriteDefinitionImage(reporter_, CurrentSymbol());
+    AbortImport(migration);
   } else if (step == Step::EXPORT_BACK && is_leaving) {
     migration.role = Role::OPEN;
   } else if (step == Step::EXPORT_BACK && is_last && before == Role::FROZEN) {
     Reopen(migration);
   } else if (step == Step::EXPORT_DONE && is_last && before == Role::FROZEN) {
-    migration.role = Role::AWAY;
-    migration.parts -= kPartsBeforeOrders;
-    SumExportedLocks(state_.orders, CurrentSymbol());
-    WriteDefinitionImage(reporter_, CurrentSymbol());
+    Leave(migration);
   } else if (step == Step::EXPORT_DONE && is_last && before == Role::AWAY && migration.parts != 0) {
-    migration.parts -= DropExportedParts(state_, events_, CurrentSymbol(), kMaxDroppedParts);
+    migration.parts -=
+        DropExportedParts(state_, events_, CurrentSymbol(), kMaxDroppedParts, migration);
   }
   const bool is_aborted_early = is_next && ((step == Step::IMPORT_BACK && before == Role::AWAY) ||
                                             (step == Step::EXPORT_BACK && before == Role::OPEN));
@@ -253,7 +250,7 @@ RejectReason MigrationCommands::OpenImported(SymbolMigration& migration, std::ui
     }
   }
   ForEachOpenInterleaved(state_.orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
-    HandOverLock(state_, events_, symbol, slot, 1);
+    HandOverLock(state_, events_, symbol, slot, 1, migration);
     return true;
   });
   Reopen(migration);
@@ -265,7 +262,87 @@ void MigrationCommands::Reopen(SymbolMigration& migration) {
   migration.role = Role::OPEN;
   migration.parts = 0;
   state_.symbols.SetStatus(symbol, migration.status);
+  state_.symbols.RaiseIds(symbol, TimelineOf(state_).id_floor);
   WriteDefinitionImage(reporter_, symbol);
+}
+
+void MigrationCommands::AbortImport(SymbolMigration& migration) {
+  migration.role = Role::AWAY;
+  migration.parts = 0;
+  DropImportedParts(state_, events_, CurrentSymbol());
+  WriteDefinitionImage(reporter_, CurrentSymbol());
+}
+
+void MigrationCommands::Leave(SymbolMigration& migration) {
+  migration.role = Role::AWAY;
+  migration.parts -= kPartsBeforeOrders;
+  SumExportedLocks(state_.orders, CurrentSymbol());
+  WriteDefinitionImage(reporter_, CurrentSymbol());
+}
+
+// ---- repairs after a loss ----
+
+RejectReason MigrationCommands::Own(std::uint32_t symbol_id, std::uint64_t number) {
+  const SymbolSlot symbol = state_.symbols.Find(symbol_id);
+  if (symbol == kNoSymbol || state_.symbols[symbol].is_contract) {
+    return RejectReason::UNKNOWN_SYMBOL;
+  }
+  const std::uint32_t slot = SelectMigration(symbol_id);
+  if (slot == 0) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+  SymbolMigration migration = state_.migrations[slot];
+  if (number < migration.number || migration.role == Role::COMING ||
+      (migration.role == Role::AWAY && migration.parts != 0)) {
+    return RejectReason::STALE_REPAIR;
+  }
+  const bool reopens = !migration.IsOpen();
+  if (reopens) {
+    Reopen(migration);
+  }
+  migration.role = Role::OPEN;
+  migration.number = number;
+  migration.SetCluster({});
+  state_.migrations.Set(slot, migration);
+  ReportMigration(slot, RejectReason::NONE);
+  if (reopens && !CurrentSymbol().IsClosed()) {
+    matcher_.mass_cancels().CancelFrozenOrders(symbol);
+  }
+  return RejectReason::NONE;
+}
+
+RejectReason MigrationCommands::Disown(std::uint32_t symbol_id, std::uint64_t number,
+                                       std::string_view owner, std::int64_t& remaining) {
+  if (symbol_id == 0 || number == 0 || owner.empty() ||
+      state_.symbols[state_.symbols.Find(symbol_id)].is_contract) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  const std::uint32_t slot = SelectMigration(symbol_id);
+  if (slot == 0) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+  SymbolMigration migration = state_.migrations[slot];
+  if (number < migration.number) {
+    return RejectReason::STALE_REPAIR;
+  }
+  if (migration.IsOpen()) {
+    Freeze(migration);
+  } else if (migration.role == Role::AWAY && migration.parts != 0) {
+    migration.parts -=
+        DropExportedParts(state_, events_, CurrentSymbol(), kMaxDroppedParts, migration);
+  } else {
+    if (migration.role == Role::FROZEN) {
+      Leave(migration);
+    } else if (migration.role == Role::COMING) {
+      AbortImport(migration);
+    }
+    migration.number = number;
+    migration.SetCluster(owner);
+  }
+  state_.migrations.Set(slot, migration);
+  ReportMigration(slot, RejectReason::NONE);
+  remaining = std::int64_t{migration.parts} + (migration.role == Role::AWAY ? 0 : 1);
+  return RejectReason::NONE;
 }
 
 // ---- queries ----

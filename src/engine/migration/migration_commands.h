@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
@@ -33,6 +34,12 @@ class MigrationCommands {
   // Applies a MoveSymbol, ImportChunk or ImportAhead, and writes a MoveReport. A command that is
   // invalid, or for whose migration there is no room, gets a Reject instead, and returns its reason.
   RejectReason Apply(std::span<const std::byte> command);
+
+  // Repairs after a loss; the caller writes the Reject. Own opens the symbol with the orders that are
+  // here. Disown takes one step of handing their funds to `owner`: repeat it until `remaining` is 0.
+  RejectReason Own(std::uint32_t symbol_id, std::uint64_t number);
+  RejectReason Disown(std::uint32_t symbol_id, std::uint64_t number, std::string_view owner,
+                      std::int64_t& remaining);
 
   // Writes the rows of a kSymbolParts or kSymbolRest query about the current command's symbol: a
   // MoveReport, then the parts that follow `after`. An `after` of UINT64_MAX requests no parts.
@@ -65,6 +72,8 @@ class MigrationCommands {
   // Opens the symbol if its state equals the source's. Its orders lock their funds from then on.
   RejectReason OpenImported(SymbolMigration& migration, std::uint32_t parts, std::uint64_t hash);
   void Reopen(SymbolMigration& migration);
+  void AbortImport(SymbolMigration& migration);
+  void Leave(SymbolMigration& migration);
 
   EngineState& state_;
   CurrentCommand& current_;

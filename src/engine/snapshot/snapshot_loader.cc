@@ -6,6 +6,7 @@
 #include <span>
 
 #include "base/power_of_ten.h"
+#include "engine/losses/timeline_tables.h"
 #include "engine/migration/handover.h"
 #include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
@@ -329,6 +330,12 @@ Status LoadServiceRecords(const Loading& in) {
   return in.header.has_records == 0 ? Status::Ok() : in.state.OpenRecords().Read(in.reader);
 }
 
+Status LoadTimeline(const Loading& in) {
+  return in.header.has_timeline == 0
+             ? Status::Ok()
+             : OpenTimeline(in.state).Read(in.reader, in.state.engine_limits());
+}
+
 Status LoadOwners(const Loading& in) {
   using Record = std::array<std::uint32_t, 2>;
   return ReadEach<Record>(in.reader, in.header.sub_accounts, [&](const Record& record) {
@@ -398,7 +405,8 @@ constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
                                LinkOwners,         LoadLimits,     LoadContracts,
                                LoadSolvency,       LoadCustody,    LoadSessions,
                                LoadOwners,         CountPayments,  LoadPendingWork,
-                               LoadServiceRecords, VerifyDigest,   CountExportedLocks};
+                               LoadServiceRecords, LoadTimeline,   VerifyDigest,
+                               CountExportedLocks};
 
 }  // namespace
 

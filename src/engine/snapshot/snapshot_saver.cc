@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/losses/timeline_tables.h"
 #include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
@@ -232,7 +233,8 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          (state_.sessions == nullptr || state_.sessions->Write(writer)) &&
          (header.sub_accounts == 0 || SaveOwners(state_, writer)) &&
          (header.has_pending_work == 0 || state_.pending->Write(writer)) &&
-         (state_.records == nullptr || state_.records->Write(writer));
+         (state_.records == nullptr || state_.records->Write(writer)) &&
+         (state_.timeline == nullptr || state_.timeline->Write(writer));
 }
 
 SnapshotHeader SnapshotSaver::MakeHeader() const {
@@ -284,6 +286,7 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
   header.has_pending_work = state_.HasPendingWork() ? 1 : 0;
   header.suspended_work = static_cast<std::uint16_t>(state_.suspended);
   header.has_records = state_.records == nullptr ? 0 : 1;
+  header.has_timeline = state_.timeline == nullptr ? 0 : 1;
   header.version = ChooseVersion(header);
   return header;
 }

@@ -2,9 +2,30 @@
 
 #include <utility>
 
+#include "engine/losses/timeline_tables.h"
 #include "engine/records/record_table.h"
 
 namespace lockstep {
+namespace {
+
+// Older rules have kept no crossings.
+void ForgetEarlierCrossings(EngineState& state) {
+  for (std::uint32_t slot = 1; slot <= state.transfers.pair_count(); ++slot) {
+    const Transfers::Pair& pair = state.transfers.PairAt(slot);
+    CrossingJournal& crossings = OpenTimeline(state).crossings;
+    crossings.ForgetUpTo({.peer = PeerKey(pair.Name()), .number = pair.last_sent, .is_sent = 1});
+    crossings.ForgetUpTo({.peer = PeerKey(pair.Name()), .number = pair.last_received});
+  }
+  for (std::uint32_t slot = 1; slot <= state.migrations.count(); ++slot) {
+    const SymbolMigration& migration = state.migrations[slot];
+    const bool is_over =
+        migration.role == sbe::SymbolRole::OPEN || migration.role == sbe::SymbolRole::AWAY;
+    OpenTimeline(state).crossings.ForgetUpTo(
+        {.number = migration.number - (is_over ? 0 : 1), .symbol = migration.symbol});
+  }
+}
+
+}  // namespace
 
 std::size_t EngineState::ArenaBytes(const EngineLimits& engine_limits) {
   const std::uint32_t max_accounts = engine_limits.max_accounts;
@@ -58,6 +79,7 @@ void EngineState::Reset() {
   custody.reset();
   sessions.reset();
   pending.reset();
+  timeline.reset();
   Restore(0, InitialSizes(limits_), false);
 }
 
@@ -79,6 +101,9 @@ void EngineState::ActivateNextRules() {
     for (const AccountSlot account : accounts.slots()) {
       SetLegacyCountdown(account, countdowns.EndsNs(CountdownSlot(account, 0)));
     }
+  }
+  if (rules_ < kRulesOfTimelines && next_rules_ >= kRulesOfTimelines) {
+    ForgetEarlierCrossings(*this);
   }
   rules_ = next_rules_;
 }
@@ -141,6 +166,7 @@ void EngineState::SetLimits(Symbol& symbol, const SymbolLimits& limits) {
 CustodyTables& EngineState::OpenCustody() {
   if (custody == nullptr) {
     custody = std::make_unique<CustodyTables>(limits_);
+    custody->last_payment_id = TimelineOf(*this).id_floor;
   }
   return *custody;
 }
@@ -166,6 +192,23 @@ PendingWork& EngineState::OpenPendingWork() {
   return *pending;
 }
 
+TimelineTables& OpenTimeline(EngineState& state) {
+  if (state.timeline == nullptr) {
+    state.timeline = std::make_unique<TimelineTables>(state.engine_limits());
+  }
+  return *state.timeline;
+}
+
+TimelineState TimelineOf(const EngineState& state) {
+  return state.timeline == nullptr ? TimelineState{} : state.timeline->current;
+}
+
+void PublishTimeline(const EngineState& state) {
+  if (state.timeline_listener != nullptr && *state.timeline_listener) {
+    (*state.timeline_listener)(state.timeline == nullptr ? TimelineView{} : state.timeline->View());
+  }
+}
+
 // Rules 0 add nothing, because the releases that wrote them had no rules number in their digest.
 std::uint64_t EngineState::Digest() const {
   return (rules_ == 0 ? 0 : Mix(rules_, 4)) + assets.digest() + accounts.digest() +
@@ -175,6 +218,7 @@ std::uint64_t EngineState::Digest() const {
          (records == nullptr ? 0 : records->Digest()) +
          (sessions == nullptr ? 0 : sessions->Digest()) + customers.digest() +
          (HasPendingWork() ? pending->Digest() : 0) +
+         (timeline == nullptr ? 0 : timeline->Digest()) +
          (suspended == SuspendedWork::kNone ? 0 : Mix(std::to_underlying(suspended), 24));
 }
 

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -43,15 +44,23 @@
 namespace lockstep {
 
 class ServiceRecords;
+class TimelineTables;
+struct TimelineState;
+struct TimelineView;
 
 // Engine time, which comes from the log alone.
 struct EngineClock {
   std::int64_t now_ns = 0;
   std::uint32_t second = 0;       // now_ns in whole seconds
   std::int64_t log_position = 0;  // of the entry being applied
+  // Of the entry before that one. Valid only while an entry is being applied.
+  std::int64_t previous_ns = 0;
+  std::int64_t previous_position = 0;
 
   // Time never runs backwards, even if a new leader's timestamps do.
   void Advance(std::int64_t position, std::int64_t timestamp_ns) {
+    previous_ns = now_ns;
+    previous_position = log_position;
     now_ns = std::max(now_ns, timestamp_ns);
     second = static_cast<std::uint32_t>(now_ns / kNsPerSecond);
     log_position = position;
@@ -218,10 +227,12 @@ class EngineState {
   DeadlineHeap countdowns;  // of CancelAllAfter, by CountdownSlot
   AccountProfileTable profiles;
   CustomerTable customers;
-  std::unique_ptr<ServiceRecords> records;       // null before OpenRecords
-  std::unique_ptr<CustodyTables> custody;        // null before OpenCustody
-  std::unique_ptr<SessionTable> sessions;        // null before OpenSessions
-  std::unique_ptr<PendingWork> pending;          // null before OpenPendingWork
+  std::unique_ptr<ServiceRecords> records;   // null before OpenRecords
+  std::unique_ptr<CustodyTables> custody;    // null before OpenCustody
+  std::unique_ptr<SessionTable> sessions;    // null before OpenSessions
+  std::unique_ptr<PendingWork> pending;      // null before OpenPendingWork
+  std::unique_ptr<TimelineTables> timeline;  // null before OpenTimeline
+  const std::function<void(const TimelineView&)>* timeline_listener = nullptr;
   const CollateralSource* collateral = nullptr;  // null without contracts
   // How many resting orders the checks have looked at. Not replicated: tests count work with it.
   mutable std::uint64_t probed_orders = 0;
@@ -234,5 +245,11 @@ class EngineState {
   std::uint32_t rules_ = 0;
   std::uint32_t next_rules_ = 0;
 };
+
+// Creates the tables, unless they exist.
+TimelineTables& OpenTimeline(EngineState& state);
+[[nodiscard]] TimelineState TimelineOf(const EngineState& state);
+// Calls the state's listener, if it has one.
+void PublishTimeline(const EngineState& state);
 
 }  // namespace lockstep

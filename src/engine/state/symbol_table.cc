@@ -139,6 +139,20 @@ void SymbolTable::SetReferencePrice(Symbol& symbol, std::int64_t price_ticks) {
   });
 }
 
+void SymbolTable::RaiseIds(Symbol& symbol, std::uint64_t floor) {
+  SymbolRecord& record = symbol.record;
+  Update(symbol, [&] {
+    for (std::uint64_t* const id : {&record.last_order_id, &record.last_trade_id,
+                                    &record.last_aggregate_trade_id, &record.last_execution_id}) {
+      *id = std::max(*id, floor);
+    }
+  });
+}
+
+void SymbolTable::SetLastOrderId(Symbol& symbol, std::uint64_t id) {
+  Update(symbol, [&] { symbol.record.last_order_id = id; });
+}
+
 void SymbolTable::SequenceDefinition(Symbol& symbol) {
   Sequence(symbol, symbol.record.id, DefinitionDigest(symbol));
 }

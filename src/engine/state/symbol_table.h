@@ -71,6 +71,9 @@ class SymbolTable {
 
   // ---- counters ----
 
+  // Later orders, trades and executions get ids above `floor`.
+  void RaiseIds(Symbol& symbol, std::uint64_t floor);
+  void SetLastOrderId(Symbol& symbol, std::uint64_t id);
   std::uint64_t NextOrderId(Symbol& symbol) {
     digest_ += symbol.CounterKey(SymbolCounter::kOrderId);
     return ++symbol.record.last_order_id;

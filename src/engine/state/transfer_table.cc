@@ -25,7 +25,8 @@ struct SavedTransfer {
   std::uint32_t asset;
   std::uint32_t pair;
   std::uint16_t reason;
-  std::uint16_t reserved[3];
+  std::uint16_t timeline_tag;
+  std::uint16_t reserved[2];
 };
 static_assert(sizeof(SavedTransfer) == 56);
 
@@ -119,7 +120,8 @@ std::uint32_t Transfers::Next(const Selection& selection, std::uint32_t slot) co
 }
 
 std::uint64_t Transfers::DigestOf(const Transfer& transfer) {
-  const std::uint64_t place = std::uint64_t{transfer.pair} << 16U | transfer.reason;
+  const std::uint64_t place = std::uint64_t{transfer.timeline_tag} << 48U |
+                              std::uint64_t{transfer.pair} << 16U | transfer.reason;
   return Mix(Mix(transfer.number, place, transfer.account),
              Mix(static_cast<std::uint64_t>(transfer.amount), transfer.asset),
              Mix(static_cast<std::uint64_t>(transfer.sent_log_position),
@@ -225,6 +227,16 @@ void Transfers::Settle(std::uint32_t pair, std::uint64_t number) {
   }
 }
 
+void Transfers::SkipTo(std::uint32_t pair, std::uint64_t number, bool is_sent) {
+  ChangePair(pair, [&](Pair& changed) {
+    std::uint64_t& last = is_sent ? changed.last_sent : changed.last_received;
+    last = std::max(last, number);
+  });
+  if (!is_sent) {
+    Settle(pair, number);
+  }
+}
+
 std::uint64_t Transfers::FullDigest() const {
   std::uint64_t digest = 0;
   for (std::uint32_t pair = 1; pair <= pair_count_; ++pair) {
@@ -262,6 +274,7 @@ bool Transfers::Write(SnapshotWriter& writer) const {
                                                .asset = transfer.asset,
                                                .pair = transfer.pair,
                                                .reason = transfer.reason,
+                                               .timeline_tag = transfer.timeline_tag,
                                                .reserved = {}})) {
           return false;
         }
@@ -303,7 +316,7 @@ Status Transfers::Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_
          .older = 0,
          .newer = 0,
          .reason = saved.reason,
-         .reserved = 0,
+         .timeline_tag = saved.timeline_tag,
          .reserved2 = 0});
   }
   return Status::Ok();

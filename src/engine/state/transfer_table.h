@@ -34,8 +34,8 @@ struct Transfer {
   std::uint32_t pair;   // slot
   std::uint32_t older;  // neighbours in the list
   std::uint32_t newer;
-  std::uint16_t reason;  // why this cluster refused it; 0: an open outgoing transfer
-  std::uint16_t reserved;
+  std::uint16_t reason;        // why this cluster refused it; 0: an open outgoing transfer
+  std::uint16_t timeline_tag;  // tells an outgoing transfer from a lost one with its number
   std::uint32_t reserved2;
 };
 static_assert(sizeof(Transfer) == 64);
@@ -116,6 +116,8 @@ class Transfers {
   void Refuse(Transfer transfer);
   // Drops the refused transfers up to `number`, which their source has finished.
   void Settle(std::uint32_t pair, std::uint64_t number);
+  // Uses up the outgoing numbers up to `number`, or uses up and settles the incoming ones.
+  void SkipTo(std::uint32_t pair, std::uint64_t number, bool is_sent);
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t FullDigest() const;

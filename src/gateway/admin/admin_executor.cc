@@ -23,6 +23,7 @@
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
+#include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
@@ -68,6 +69,10 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       outcome.already_applied = report.isRepeat() != 0;
       return outcome;
     }
+    case sbe::TimelineReport::sbeTemplateId():
+      outcome.count =
+          static_cast<std::uint64_t>(Decode<sbe::TimelineReport>(event.message()).result());
+      return outcome;
     case sbe::PositionsClosed::sbeTemplateId():
       outcome.count = Decode<sbe::PositionsClosed>(event.message()).remainingCount();
       return outcome;

@@ -10,6 +10,7 @@
 #include "gateway/admin/account_overview.h"
 #include "gateway/admin/actions/account_actions.h"
 #include "gateway/admin/actions/admin_json.h"
+#include "gateway/admin/actions/timeline_routes.h"
 #include "gateway/admin/audit_reader.h"
 #include "gateway/admin/rows_place_text.h"
 #include "protocol/query_kind.h"
@@ -33,6 +34,8 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
       return Audit(call, reader);
     case AdminEndpointId::kTransfers:
       return Transfers(call, reader);
+    case AdminEndpointId::kTimeline:
+      return ShowTimeline(call, reader, queries_);
     case AdminEndpointId::kMigrations:
       return Migrations(call, reader);
     default:

@@ -107,7 +107,9 @@ void CommandOutcome::Add(std::uint16_t template_id, std::span<const std::byte> m
     missing = {.asset = AssetId(event.asset()), .units = event.missing()};
   } else if (template_id == sbe::TransferReport::sbeTemplateId()) {
     auto report = Decode<sbe::TransferReport>(message);
-    transfer = {.number = report.number(), .amount = report.amount()};
+    transfer = {.number = report.number(),
+                .amount = report.amount(),
+                .timeline_tag = static_cast<std::uint16_t>(report.nextNumber())};
   } else if (template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     auto update = Decode<sbe::HoldingUpdate>(message);
     position_change = {.leverage = update.leverage(), .log_position = update.header().position()};

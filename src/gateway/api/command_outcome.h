@@ -41,6 +41,7 @@ struct MissingFunds {
 struct SentTransfer {
   std::uint64_t number = 0;
   std::int64_t amount = 0;
+  std::uint16_t timeline_tag = 0;
 };
 
 // The result of a ChangeHolding command.

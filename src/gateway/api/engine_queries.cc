@@ -23,6 +23,8 @@
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/TimelineReport.h"
+#include "lockstep_sbe/TimelineRow.h"
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/contracts.h"
@@ -80,6 +82,34 @@ void AddRiskRow(const PrivateEvent& event, RiskRows& rows) {
   } else if (event.template_id == sbe::OpenInterestRow::sbeTemplateId()) {
     auto row = Decode<sbe::OpenInterestRow>(event.message());
     rows.contracts.push_back({SymbolId(row.header().symbol()), row.openInterest(), row.mark()});
+  }
+}
+
+void AddTimelineRow(const PrivateEvent& event, TimelineRows& rows) {
+  if (event.template_id == sbe::TimelineReport::sbeTemplateId()) {
+    const auto report = Decode<sbe::TimelineReport>(event.message());
+    rows.position = event.position;
+    rows.state = {.id = report.timeline(),
+                  .lost_after = report.lostAfter(),
+                  .began_ns = report.beganNs(),
+                  .last_action = report.lastAction(),
+                  .closed_markets = report.closedMarkets(),
+                  .cause = static_cast<TimelineCause>(report.cause()),
+                  .money_waits = report.moneyWaits(),
+                  .is_held = report.isHeld()};
+  } else if (event.template_id == sbe::TimelineRow::sbeTemplateId()) {
+    auto row = Decode<sbe::TimelineRow>(event.message());
+    rows.place = row.place();
+    rows.facts.push_back({.kind = row.kind(),
+                          .state = row.state(),
+                          .peer = row.peer(),
+                          .number = row.number(),
+                          .detail = row.detail(),
+                          .account = row.targetAccount(),
+                          .amount = row.amount(),
+                          .asset = row.asset(),
+                          .symbol = row.symbol(),
+                          .name = row.getNameAsStringView()});
   }
 }
 
@@ -189,6 +219,17 @@ bool EngineQueries::QueryRisk(std::uint64_t page, std::int64_t min_ratio_ppm,
                 {.kind = QueryKind::kRisk,
                  .order_id = static_cast<std::uint64_t>(min_ratio_ppm),
                  .after_order_id = page},
+                received_ns, std::move(done));
+}
+
+bool EngineQueries::QueryTimeline(std::uint64_t place, std::int64_t received_ns, Done done) {
+  return Submit(AccountId(), {.kind = QueryKind::kTimeline, .after_order_id = place}, received_ns,
+                std::move(done));
+}
+
+bool EngineQueries::QueryReceipt(std::uint64_t withdrawal, std::string_view deposit,
+                                 std::int64_t received_ns, Done done) {
+  return Submit(AccountId(), {.kind = QueryKind::kReceipt, .order_id = withdrawal, .name = deposit},
                 received_ns, std::move(done));
 }
 
@@ -319,6 +360,7 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
     default:
       AddCustodyRow(event, response.custody);
       AddRiskRow(event, response.risk);
+      AddTimelineRow(event, response.timeline);
       break;
   }
 }

@@ -28,6 +28,7 @@
 #include "protocol/reference_data.h"
 #include "protocol/text/migration_state.h"
 #include "protocol/text/transfer_list.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -156,6 +157,14 @@ struct AccountRow {
   std::vector<AssetBalance> balances;
 };
 
+// The schema's TimelineReport and TimelineRow.
+struct TimelineRows {
+  std::int64_t position = 0;
+  TimelineState state;
+  std::vector<TimelineFact> facts;
+  std::uint64_t place = 0;  // of the last fact
+};
+
 struct QueryResponse {
   std::vector<AccountRow> accounts;
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
@@ -172,6 +181,7 @@ struct QueryResponse {
   std::vector<StoredOrder> open_orders;
   CustodyRows custody;
   RiskRows risk;
+  TimelineRows timeline;
 };
 
 // Decodes a MoveReport.
@@ -212,6 +222,10 @@ class EngineQueries final : public EgressSession {
   // Sets `risk` and `more`.
   [[nodiscard]] bool QueryRisk(std::uint64_t page, std::int64_t min_ratio_ppm,
                                std::int64_t received_ns, Done done);
+  // Both set `timeline`. A `withdrawal` of 0 selects the deposit.
+  [[nodiscard]] bool QueryTimeline(std::uint64_t place, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryReceipt(std::uint64_t withdrawal, std::string_view deposit,
+                                  std::int64_t received_ns, Done done);
   // Sets `migration`.
   [[nodiscard]] bool QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
                                     Done done);

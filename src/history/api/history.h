@@ -199,6 +199,7 @@ struct StoredTransfer {
   std::int64_t time_ns = 0;  // when the transfer was sent
   // SENT: in flight. FINISHED: the other wallet was credited. RETURNED: the transfer was rejected.
   sbe::TransferState::Value state = sbe::TransferState::NONE;
+  std::uint16_t timeline_tag = 0;  // 0: the log had lost nothing
 
   friend bool operator==(const StoredTransfer&, const StoredTransfer&) = default;
 };

@@ -25,7 +25,7 @@ static_assert(sizeof(BookTotalsRecord) == 33);
 struct TransferRecord {
   std::uint8_t version;
   std::uint8_t state;
-  std::uint16_t reserved;
+  std::uint16_t timeline_tag;
   std::uint32_t asset;
   std::int64_t amount;
   std::int64_t time_ns;
@@ -37,7 +37,7 @@ static_assert(sizeof(TransferRecord) == 24);
 void EncodeTransfer(const StoredTransfer& transfer, std::string& out) {
   PutRecord(TransferRecord{.version = kHistoryRecordVersion,
                            .state = static_cast<std::uint8_t>(transfer.state),
-                           .reserved = 0,
+                           .timeline_tag = transfer.timeline_tag,
                            .asset = transfer.asset.value(),
                            .amount = transfer.amount,
                            .time_ns = transfer.time_ns},
@@ -51,6 +51,7 @@ Status DecodeTransfer(std::string_view bytes, StoredTransfer& transfer) {
   transfer.asset = AssetId(record.asset);
   transfer.amount = record.amount;
   transfer.time_ns = record.time_ns;
+  transfer.timeline_tag = record.timeline_tag;
   return Status::Ok();
 }
 

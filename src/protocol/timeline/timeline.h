@@ -58,7 +58,7 @@ struct TimelineState {
 // The part of a log that one leader wrote in one term or process.
 struct LogRun {
   std::uint64_t id = 0;
-  std::int64_t position = 0;  // of its first entry
+  std::int64_t position = 0;  // of the entry before its first one
 };
 
 struct TimelineView {
@@ -84,7 +84,7 @@ using ClusterName = FixedText<kMaxClusterNameBytes>;
 // The fields of a TimelineStep.
 struct TimelineRequest {
   sbe::TimelineStepKind::Value kind = sbe::TimelineStepKind::NONE;
-  std::uint64_t timeline = 0;  // BEGIN: the new id. PROCEED and later kinds: the current id
+  std::uint64_t timeline = 0;  // BEGIN: the new id. Other kinds: the current id
   std::uint64_t number = 0;
   std::uint64_t expected = 0;
   std::int64_t position = 0;  // lostAfter
@@ -134,7 +134,7 @@ inline std::span<std::byte> EncodeTimelineStep(const TimelineRequest& step,
 //   SHORTFALL   what a correction could not take from an account: account, asset, amount
 //   PAYOUT      a lost withdrawal that has been debited again: number, account
 //   WITHDRAWAL  an open one: number, account, asset, amount; its PaymentState; detail: the claimant
-//   RECEIPT     state: the PaymentState of a finished payment; NONE: open or unknown
+//   RECEIPT     a WITHDRAWAL, or only the state of a finished payment; NONE: unknown
 struct TimelineFact {
   sbe::TimelineRowKind::Value kind = sbe::TimelineRowKind::NONE;
   std::uint8_t state = 0;

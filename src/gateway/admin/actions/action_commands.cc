@@ -185,10 +185,11 @@ AdminCommand AdminCommand::Withdraw(const BalanceAdjustment& adjustment, const R
 }
 
 AdminCommand AdminCommand::TransferOut(const AssetInfo& asset, std::int64_t amount,
-                                       const std::string& target, const RequestId& id) {
+                                       const std::string& target, std::uint32_t rules,
+                                       const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<sbe::TransferOut>(id);
-  codec.amount(amount).asset(asset.id.value());
+  codec.amount(amount).asset(asset.id.value()).reserved8(rules >= kRulesOfTimelines ? 1 : 0);
   codec.putTarget(target);
   command.End(codec);
   return command;

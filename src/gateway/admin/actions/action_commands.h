@@ -113,7 +113,8 @@ class AdminCommand {
   static AdminCommand Withdraw(const BalanceAdjustment& adjustment, const RequestId& id);
   // Debits the account on whose behalf the command is sent. `target` is a cluster.
   static AdminCommand TransferOut(const AssetInfo& asset, std::int64_t amount,
-                                  const std::string& target, const RequestId& id);
+                                  const std::string& target, std::uint32_t rules,
+                                  const RequestId& id);
   static AdminCommand TransferIn(const std::string& source, const ListedTransfer& transfer,
                                  std::uint64_t settled, const RequestId& id);
   // Builds TransferDone if the target has credited the transfer, otherwise TransferBack.

@@ -9,6 +9,7 @@
 #include "gateway/admin/actions/contract_actions.h"
 #include "gateway/admin/actions/custody_actions.h"
 #include "gateway/admin/actions/migration_actions.h"
+#include "gateway/admin/actions/timeline_routes.h"
 #include "gateway/admin/actions/transfer_actions.h"
 
 namespace lockstep {
@@ -196,6 +197,8 @@ AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
       return MakeMigrationStep(request, reader);
     case AdminEndpointId::kMigrationImport:
       return MakeMigrationImport(request, reader);
+    case AdminEndpointId::kTimelineStep:
+      return MakeTimelineStep(request, reader);
     case AdminEndpointId::kCancelOrders:
       return MakeCancelOrders(request, reader);
     case AdminEndpointId::kClosePositions:

@@ -81,6 +81,9 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kTrialBalance, kGet, "/admin/v1/trial-balance", "", kReaders,
                   Scope::kCluster},
     AdminEndpoint{Id::kRiskReport, kGet, "/admin/v1/risk", "", kReaders, Scope::kCluster},
+    AdminEndpoint{Id::kTimeline, kGet, "/admin/v1/timeline", "", kReaders, Scope::kCluster},
+    AdminEndpoint{Id::kTimelineStep, kPost, "/admin/v1/timeline", "TIMELINE_STEP", 0,
+                  Scope::kCluster},
     AdminEndpoint{Id::kOperator, kGet, "/admin/v1/operator", "", kReaders},
 };
 

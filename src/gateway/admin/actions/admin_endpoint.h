@@ -59,6 +59,8 @@ enum class AdminEndpointId : std::uint8_t {
   kRiskReport,
   kOperator,
   kAccountList,
+  kTimeline,
+  kTimelineStep,
 };
 
 // Where a Coordinator sends a request.

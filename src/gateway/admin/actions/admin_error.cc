@@ -114,6 +114,9 @@ ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) 
       return MakeAdminError(AdminErrorKind::kUnknownAddress);
     case Reason::WITHDRAWALS_SUSPENDED:
       return MakeAdminError(AdminErrorKind::kWithdrawalsSuspended);
+    case Reason::NOT_RECONCILED:
+      return MakeAdminError(AdminErrorKind::kRefused,
+                            "NOT_RECONCILED: money waits for `lockstep admin reconcile`");
     case Reason::SYMBOL_MOVES:
       return MakeError(ErrorKind::kOwnerUnknown);
     default:

@@ -71,9 +71,9 @@ AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
     return {};
   }
   AdminAction action;
-  action.steps.push_back(
-      {.command = AdminCommand::TransferOut(*funds.asset, funds.amount, to, request.id),
-       .account = account});
+  action.steps.push_back({.command = AdminCommand::TransferOut(*funds.asset, funds.amount, to,
+                                                               reference.rules(), request.id),
+                          .account = account});
   action.what = "account " + std::to_string(account.value());
   action.write_response = [account, to, amount = funds.amount, asset = *funds.asset](
                               JsonWriter& json, const Outcomes& outcomes) {

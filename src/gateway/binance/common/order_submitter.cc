@@ -137,7 +137,8 @@ void OrderSubmitter::Complete(Orders::Place order) {
       outcome.rejects.push_back(replayed.reason);
     } else if (replayed.command_template_id == sbe::TransferOut::sbeTemplateId()) {
       outcome.transfer = {.number = replayed.order_id.value(),
-                          .amount = replayed.cumulative_quantity};
+                          .amount = replayed.cumulative_quantity,
+                          .timeline_tag = static_cast<std::uint16_t>(replayed.cumulative_quote)};
     } else if (replayed.command_template_id == sbe::ChangeHolding::sbeTemplateId()) {
       outcome.position_change =
           ChangedPosition{.leverage = 0, .log_position = replayed.first_position};

@@ -23,6 +23,8 @@ ApiError ErrorOf(Reason::Value reason) {
     case Reason::UNKNOWN_ACCOUNT:
     case Reason::ACCOUNT_DISABLED:
       return MakeError(ErrorKind::kTransferRejected, "this action is disabled on this account");
+    case Reason::NOT_RECONCILED:
+      return MakeError(ErrorKind::kTransferRejected, "transfers are suspended");
     case Reason::NONE:
     case Reason::TOO_MANY_SOURCES:
       return MakeError(ErrorKind::kBusy);
@@ -31,16 +33,16 @@ ApiError ErrorOf(Reason::Value reason) {
   }
 }
 
-// Transfers are numbered per pair of clusters. The id adds a hash of the pair, and still fits in a
-// JavaScript number.
-std::uint64_t TransferId(std::string_view from, std::string_view to, std::uint64_t number) {
+// Transfers are numbered per pair of clusters. The id adds a hash of the pair and the timeline, and
+// still fits in a JavaScript number.
+std::uint64_t TransferId(std::string_view from, std::string_view to, const auto& transfer) {
   std::uint64_t hash = 0xcbf2'9ce4'8422'2325ULL;  // FNV-1a
   for (const std::string_view name : {from, std::string_view(">"), to}) {
     for (const char c : name) {
       hash = (hash ^ static_cast<unsigned char>(c)) * 0x100'0000'01b3ULL;
     }
   }
-  return number << kNumberBits | hash >> (64U - kNumberBits);
+  return transfer.number << kNumberBits | ((hash >> (64U - kNumberBits)) ^ transfer.timeline_tag);
 }
 
 // `write` writes the members of the response. It is not called if the transfer was rejected.
@@ -92,7 +94,7 @@ void TransferEndpoints::Transfer(const ApiCall& call, ParameterReader& reader) {
                         call.identity.request_id),
                     [from = state_.partition->own(), to](const CommandOutcome& outcome) {
                       return TransferResponse(outcome, [&](JsonWriter& json, const auto& transfer) {
-                        json.Field("tranId", TransferId(from, to, transfer.number));
+                        json.Field("tranId", TransferId(from, to, transfer));
                       });
                     });
 }
@@ -136,7 +138,7 @@ void TransferEndpoints::WriteTransfer(JsonWriter& json, const StoredTransfer& tr
   json.Field("status", transfer.state == sbe::TransferState::FINISHED   ? "CONFIRMED"
                        : transfer.state == sbe::TransferState::RETURNED ? "FAILED"
                                                                         : "PENDING");
-  json.Field("tranId", TransferId(state_.partition->own(), to, transfer.number));
+  json.Field("tranId", TransferId(state_.partition->own(), to, transfer));
   json.TimeField("timestamp", transfer.time_ns);
   json.EndObject();
 }

@@ -1,0 +1,104 @@
+#include "engine/timeline/loss_guards.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "base/continuity_guards.h"
+#include "base/time_units.h"
+#include "engine/losses/timeline_tables.h"
+#include "lockstep_sbe/PaymentState.h"
+#include "protocol/timeline/timeline.h"
+
+namespace lockstep {
+namespace {
+
+// Microseconds pass faster than ids are used, and still fit JavaScript's integers.
+std::uint64_t IdOfTime(std::int64_t time_ns) {
+  return static_cast<std::uint64_t>(time_ns / kNsPerUs);
+}
+
+void GuardCustody(EngineState& state) {
+  CustodyTables& custody = *state.custody;
+  // A lost withdrawal is back in its account, and could be withdrawn again.
+  for (auto [key, terms] : custody.terms.rows()) {
+    if (terms.withdraw_enabled != 0 && state.rules() >= kRulesOfTimelines) {
+      OpenTimeline(state).suspended_terms.Put(key, 1);
+    }
+    terms.withdraw_enabled = 0;
+    custody.terms.Put(key, terms);
+  }
+  // An unclaimed withdrawal may have been paid, and a cancel would refund it.
+  for (auto [key, withdrawal] : custody.withdrawals.rows()) {
+    if (withdrawal.state != sbe::PaymentState::CLAIMED) {
+      withdrawal.state = sbe::PaymentState::CLAIMED;
+      withdrawal.approvals_missing = 0;
+      withdrawal.counterparty = kParkingClaimant;
+      custody.withdrawals.Put(key, withdrawal);
+    }
+  }
+  // An unused address may have been given to a customer, whose deposits would reach another.
+  for (auto [key, pool] : custody.pools.rows()) {
+    pool.assigned = pool.supplied;
+    custody.pools.Put(key, pool);
+  }
+}
+
+// A contract's order ids have only twelve digits, because an algo id also holds the contract. They
+// advance by 100 for each second since the last jump, and by 100,000 for each second without entries.
+std::uint64_t JumpedContractOrderId(const EngineState& state, std::uint64_t last,
+                                    std::uint64_t since_last_jump_us) {
+  constexpr std::uint64_t kEnd = 1'000'000'000'000;
+  const std::uint64_t jump = since_last_jump_us / kMicrosecondsPerContractOrder +
+                             IdOfTime(state.clock.now_ns - state.clock.previous_ns) / 10;
+  return last + std::min(jump, (kEnd - std::min(last, kEnd)) / 2);
+}
+
+}  // namespace
+
+GuardedParts GuardLostTail(EngineState& state) {
+  const GuardedParts guarded{
+      .custody = state.custody != nullptr && !state.custody->terms.rows().empty(),
+      .sessions = state.sessions != nullptr && !state.sessions->sessions.rows().empty()};
+  if (guarded.custody && HasGuard(ContinuityGuard::kTimelineCustody)) {
+    GuardCustody(state);
+  }
+  // A connector would take a reused id as paid.
+  if (guarded.custody && HasGuard(ContinuityGuard::kTimelineIds)) {
+    state.custody->last_payment_id =
+        std::max(state.custody->last_payment_id, IdOfTime(state.clock.now_ns));
+  }
+  // A client may have seen numbers that now go to other messages, and would skip those.
+  if (guarded.sessions) {
+    for (auto [key, session] : state.sessions->sessions.rows()) {
+      session.needs_reset = 1;
+      state.sessions->sessions.Put(key, session);
+    }
+  }
+  return guarded;
+}
+
+void JumpIds(EngineState& state) {
+  if (!HasGuard(ContinuityGuard::kTimelineIds)) {
+    return;
+  }
+  std::uint64_t& floor = OpenTimeline(state).current.id_floor;
+  const std::uint64_t previous = floor;
+  floor = std::max(previous + 1, IdOfTime(state.clock.now_ns));
+  for (const SymbolSlot slot : state.symbols.slots()) {
+    Symbol& symbol = state.symbols[slot];
+    const std::uint64_t last_order = symbol.record.last_order_id;
+    // The hash of a frozen symbol covers its ids, so they jump when it opens.
+    if (!state.migrations.IsElsewhere(symbol.record.id)) {
+      state.symbols.RaiseIds(symbol, floor);
+    }
+    if (symbol.is_contract) {
+      state.symbols.SetLastOrderId(symbol,
+                                   JumpedContractOrderId(state, last_order, floor - previous));
+    }
+  }
+  if (state.custody != nullptr) {
+    state.custody->last_payment_id = std::max(state.custody->last_payment_id, floor);
+  }
+}
+
+}  // namespace lockstep

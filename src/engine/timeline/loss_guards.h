@@ -1,0 +1,21 @@
+// Makes a state safe for those who may know entries that it lacks. docs/matching.md, "Timelines",
+// has the reason for each change.
+#pragma once
+
+#include "engine/state/engine_state.h"
+
+namespace lockstep {
+
+struct GuardedParts {
+  bool custody = false;
+  bool sessions = false;
+};
+
+// Guards the custody and the durable sessions, under any rules. Writes no event. A repeat at the
+// same time changes nothing.
+GuardedParts GuardLostTail(EngineState& state);
+
+// Moves the ids of orders, trades and payments beyond any that may be lost.
+void JumpIds(EngineState& state);
+
+}  // namespace lockstep

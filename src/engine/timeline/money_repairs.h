@@ -1,0 +1,56 @@
+// The kinds of TimelineStep that repair transfers and balances on a held cluster.
+//
+// A debit never makes a balance negative. What it cannot take stays as the account's shortfall, which
+// later repairs of that account pay off first.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/perpetual/perpetual_markets.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "protocol/timeline/timeline.h"
+
+namespace lockstep {
+
+class MoneyRepairs {
+ public:
+  // The arguments must outlive this object.
+  MoneyRepairs(EngineState& state, CurrentCommand& current, EventWriter& events, Matcher& matcher,
+               PerpetualMarkets& perpetuals)
+      : state_(state),
+        current_(current),
+        reporter_(state, current, events),
+        matcher_(matcher),
+        perpetuals_(perpetuals) {}
+
+  // Executes END, AGREE, CORRECT, COLLECT or PAYOUT. COLLECT sets `result` to what it has taken.
+  // A step that returns a reason has changed nothing. Requires the timeline's tables.
+  [[gnu::cold]] RejectReason Execute(const TimelineRequest& step, std::int64_t& result);
+
+ private:
+  [[nodiscard]] RejectReason CheckPeer(const TimelineRequest& step) const;
+  [[nodiscard]] RejectReason CheckBooking(const TimelineRequest& step, std::int64_t change) const;
+  [[nodiscard]] std::int64_t ShortfallOf(const TimelineRequest& step) const;
+  std::uint32_t EnsurePair(const TimelineRequest& step);
+
+  RejectReason Correct(const TimelineRequest& step);
+  RejectReason Collect(const TimelineRequest& step, std::int64_t& taken);
+  RejectReason Payout(const TimelineRequest& step);
+
+  void Book(const TimelineRequest& step, std::int64_t change);
+  // Cancels orders and empties the futures wallet until `wanted` is free. Returns how much of it is.
+  std::int64_t FreeFunds(AccountSlot account, std::uint32_t asset, std::int64_t wanted);
+
+  EngineState& state_;
+  CurrentCommand& current_;
+  Reporter reporter_;
+  Matcher& matcher_;
+  PerpetualMarkets& perpetuals_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,231 @@
+#include "engine/timeline/timeline_commands.h"
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+
+#include "base/continuity_guards.h"
+#include "engine/commands/command_shape.h"
+#include "engine/events/custody_events.h"
+#include "engine/losses/timeline_tables.h"
+#include "engine/timeline/loss_guards.h"
+#include "engine/timeline/timeline_facts.h"
+#include "lockstep_sbe/TradingStatus.h"
+#include "protocol/commands.h"
+
+namespace lockstep {
+namespace {
+
+std::optional<TimelineRequest> DecodeTimelineStep(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::TimelineStep>(command);
+  const std::string_view peer = codec.getPeerAsStringView();
+  if (codec.kindRaw() == sbe::TimelineStepKind::NONE ||
+      codec.kindRaw() > sbe::TimelineStepKind::DISOWN || (!peer.empty() && !IsClusterName(peer)) ||
+      (codec.kindRaw() == sbe::TimelineStepKind::BEGIN && codec.timeline() == 0)) {
+    return std::nullopt;
+  }
+  return TimelineRequest{.kind = static_cast<sbe::TimelineStepKind::Value>(codec.kindRaw()),
+                         .timeline = codec.timeline(),
+                         .number = codec.number(),
+                         .expected = codec.expected(),
+                         .position = codec.lostAfter(),
+                         .account = codec.targetAccount(),
+                         .amount = codec.amount(),
+                         .asset = codec.asset(),
+                         .symbol = codec.symbol(),
+                         .options = codec.options(),
+                         .cause = static_cast<TimelineCause>(codec.cause()),
+                         .peer = peer};
+}
+
+}  // namespace
+
+bool MustWaitForReconciliation(const TimelineState& timeline, std::span<const std::byte> command) {
+  const bool is_held = timeline.is_held != 0;
+  if ((!is_held && timeline.money_waits == 0) || !HasGuard(ContinuityGuard::kTimelineMoney)) {
+    return false;
+  }
+  switch (const std::uint16_t id = ReadMessageHeader(command).template_id) {
+    case sbe::TransferOut::sbeTemplateId():
+      return is_held || Decode<sbe::TransferOut>(command).reserved8() == 0;
+    case sbe::InternalTransfer::sbeTemplateId():
+      return is_held || timeline.closed_markets != 0;
+    default:
+      return FamilyOf(id) == CommandFamily::kMigration ||
+             (is_held && FamilyOf(id) == CommandFamily::kTransfer);
+  }
+}
+
+RejectReason TimelineCommands::Step(std::span<const std::byte> command) {
+  const auto step = DecodeTimelineStep(command);
+  if (!step) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  RejectReason reason = RejectReason::NONE;
+  std::int64_t result = 0;
+  reporter_.Unsolicited([&] { reason = Execute(*step, result); });
+  if (reason == RejectReason::NONE) {
+    current_.outcome.cumulative_lots = result;
+    WriteTimelineReport(reporter_.events(), TimelineOf(state_), result);
+    PublishTimeline(state_);
+  }
+  return reason;
+}
+
+void TimelineCommands::BeginEarly(std::span<const std::byte> command) {
+  if (CheckUnusualShape(state_.rules(), command) != ShapeError::kNone) {
+    return;
+  }
+  CommandHeaderView header{};
+  ReadCommandHeader(command, header);
+  const auto step = DecodeTimelineStep(command);
+  if (step && step->kind == sbe::TimelineStepKind::BEGIN &&
+      (header.request_id_high | header.request_id_low) == 0) {
+    Begin(*step);
+  }
+}
+
+RejectReason TimelineCommands::Execute(const TimelineRequest& step, std::int64_t& result) {
+  using Kind = sbe::TimelineStepKind;
+  const TimelineState before = TimelineOf(state_);
+  const bool is_on_timeline = step.timeline == before.id;
+  if (((step.kind >= Kind::PROCEED || step.kind == Kind::ACTION) && !is_on_timeline) ||
+      (step.kind == Kind::HOLD && step.timeline != 0 &&
+       (!is_on_timeline || before.money_waits == 0)) ||
+      (step.kind > Kind::RESUME && before.is_held == 0)) {
+    return RejectReason::STALE_REPAIR;
+  }
+  TimelineTables& tables = OpenTimeline(state_);
+  switch (step.kind) {
+    case Kind::BEGIN:
+      Begin(step);
+      break;
+    case Kind::RUN:
+      if (step.number != tables.NewestRun()) {
+        tables.AddRun({.id = step.number, .position = state_.clock.previous_position});
+      }
+      break;
+    case Kind::ACTION:
+      tables.current.last_action = std::max(before.last_action, step.number);
+      break;
+    case Kind::HOLD:
+      tables.current.is_held = 1;
+      if ((step.options & kTimelineClosesMarkets) != 0) {
+        CloseMarkets();
+      }
+      break;
+    case Kind::PROCEED:
+      if (before.is_held != 0) {
+        return RejectReason::NOT_RECONCILED;
+      }
+      tables.current.money_waits = 0;
+      break;
+    case Kind::RESUME:
+      Resume((step.options & kTimelineResumesWithdrawals) != 0);
+      break;
+    case Kind::OWN:
+      return Own(step);
+    case Kind::DISOWN:
+      return migrations_.Disown(step.symbol, step.number, step.peer.view(), result);
+    default:
+      return repairs_.Execute(step, result);
+  }
+  return RejectReason::NONE;
+}
+
+void TimelineCommands::Begin(const TimelineRequest& step) {
+  TimelineTables& tables = OpenTimeline(state_);
+  TimelineState& timeline = tables.current;
+  if (timeline.id == step.timeline ||
+      (timeline.id != 0 && timeline.began_position > step.position) ||
+      (step.expected != 0 && step.expected != tables.NewestRun())) {
+    return;
+  }
+  timeline.id = step.timeline;
+  timeline.lost_after = step.position;
+  timeline.lost_run = step.number;
+  timeline.began_position = state_.clock.log_position;
+  timeline.began_ns = state_.clock.now_ns;
+  timeline.cause = step.cause;
+  timeline.money_waits = 1;
+  if (GuardLostTail(state_).custody) {
+    for (const auto& row : state_.custody->terms.rows()) {
+      WriteCustodyTerms(reporter_.events(), *state_.custody, row.value);
+    }
+  }
+  JumpIds(state_);
+  if ((step.options & kTimelineClosesMarkets) != 0) {
+    CloseMarkets();
+  }
+}
+
+void TimelineCommands::CloseMarkets() {
+  for (const SymbolSlot slot : state_.symbols.by_id()) {
+    CloseMarket(slot);
+  }
+}
+
+// A contract that does not trade has no liquidations.
+void TimelineCommands::CloseMarket(SymbolSlot slot) {
+  const Symbol& symbol = state_.symbols[slot];
+  const PendingUncross* const uncross =
+      state_.HasPendingWork() ? state_.pending->auctions.Find({symbol.record.id}) : nullptr;
+  if ((symbol.IsOpenForOrders() || uncross != nullptr) &&
+      HasGuard(ContinuityGuard::kTimelineMarkets)) {
+    TimelineTables& tables = *state_.timeline;
+    tables.closed_markets.Put({symbol.record.id},
+                              uncross != nullptr ? uncross->status : symbol.record.status);
+    tables.current.closed_markets = static_cast<std::uint32_t>(tables.closed_markets.rows().size());
+    admin_.ChangeStatus(slot, sbe::TradingStatus::CANCEL_ONLY);
+  }
+}
+
+void TimelineCommands::ForgetClosure(std::uint32_t symbol_id) {
+  if (state_.timeline != nullptr && state_.timeline->closed_markets.Find({symbol_id}) != nullptr) {
+    state_.timeline->closed_markets.Erase({symbol_id});
+    --state_.timeline->current.closed_markets;
+    PublishTimeline(state_);
+  }
+}
+
+void TimelineCommands::Resume(bool resumes_withdrawals) {
+  TimelineTables& tables = *state_.timeline;
+  tables.current.money_waits = 0;
+  tables.current.is_held = 0;
+  tables.current.closed_markets = 0;
+  for (const SymbolSlot slot : state_.symbols.by_id()) {
+    const SymbolRecord& record = state_.symbols[slot].record;
+    if (const std::uint64_t* const status = tables.closed_markets.Find({record.id})) {
+      if (record.status == sbe::TradingStatus::CANCEL_ONLY) {
+        admin_.ChangeStatus(slot, static_cast<std::uint8_t>(*status));
+      }
+      tables.closed_markets.Erase({record.id});
+    }
+  }
+  if (!resumes_withdrawals || state_.custody == nullptr) {
+    return;
+  }
+  for (auto [key, terms] : state_.custody->terms.rows()) {
+    if (tables.suspended_terms.Find(key) != nullptr) {
+      tables.suspended_terms.Erase(key);
+      terms.withdraw_enabled = 1;
+      state_.custody->terms.Put(key, terms);
+      WriteCustodyTerms(reporter_.events(), *state_.custody, terms);
+    }
+  }
+}
+
+RejectReason TimelineCommands::Own(const TimelineRequest& step) {
+  const bool was_elsewhere = state_.migrations.IsElsewhere(step.symbol);
+  const RejectReason reason = migrations_.Own(step.symbol, step.number);
+  if (reason == RejectReason::NONE && was_elsewhere) {
+    // The other cluster may have traded the symbol in its lost tail.
+    const SymbolSlot slot = state_.symbols.Find(step.symbol);
+    state_.symbols.RaiseIds(state_.symbols[slot],
+                            static_cast<std::uint64_t>(state_.clock.now_ns / kNsPerUs));
+    CloseMarket(slot);
+  }
+  return reason;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,150 @@
+#include "reconciliation/payment_comparison.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <set>
+#include <utility>
+
+#include "base/limits.h"
+#include "base/time_units.h"
+#include "lockstep_sbe/PaymentState.h"
+#include "protocol/decimal.h"
+
+namespace lockstep {
+namespace {
+
+Result<TimelineRequest> PayoutOf(const ClusterFacts& cluster,
+                                 const CustodyRecord::Withdrawal& paid) {
+  const auto asset = std::ranges::find_if(cluster.rows, [&](const TimelineFact& fact) {
+    return fact.kind == sbe::TimelineRowKind::ASSET && fact.name.view() == paid.asset &&
+           std::cmp_less_equal(fact.detail, limits::kMaxScale);
+  });
+  TimelineRequest payout{
+      .kind = sbe::TimelineStepKind::PAYOUT, .number = paid.id, .account = paid.account};
+  if (asset == cluster.rows.end() || paid.account == 0 || paid.transaction.empty() ||
+      ParseDecimal(paid.amount, static_cast<int>(asset->detail), payout.amount) !=
+          DecimalError::kNone ||
+      payout.amount <= 0) {
+    return Error(
+        StatusCode::kInvalidArgument,
+        fmt::format("withdrawal {} needs an account, a known asset, an amount and a transaction",
+                    paid.id));
+  }
+  payout.asset = asset->asset;
+  return payout;
+}
+
+Status CompareWithdrawals(const TimelineClient& client, const ClusterFacts& cluster,
+                          const CustodyRecord& record, PaymentComparison& result) {
+  std::set<std::pair<std::uint64_t, std::uint64_t>> debited;
+  for (const TimelineFact& fact : cluster.rows) {
+    if (fact.kind == sbe::TimelineRowKind::PAYOUT) {
+      debited.emplace(fact.number, fact.account);
+    } else if (fact.kind == sbe::TimelineRowKind::WITHDRAWAL && fact.detail == kParkingClaimant) {
+      result.parked.emplace(fact.number, "");
+    }
+  }
+  std::vector<std::string> ids(record.withdrawals.size());
+  std::ranges::transform(record.withdrawals, ids.begin(),
+                         [](const auto& paid) { return std::to_string(paid.id); });
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto receipts, client.Receipts(cluster.name, "withdrawals", ids));
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const CustodyRecord::Withdrawal& paid = record.withdrawals[i];
+    const TimelineFact& known = receipts[i];
+    if (known.state == sbe::PaymentState::CONFIRMED || debited.contains({paid.id, paid.account})) {
+      continue;
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto payout, PayoutOf(cluster, paid));
+    if (known.account != payout.account || known.asset != payout.asset ||
+        known.amount != payout.amount) {
+      result.payouts.push_back(payout);
+      result.differences.push_back(
+          fmt::format("{} must debit account {} with {} {}: withdrawal {} was paid", cluster.name,
+                      paid.account, paid.amount, paid.asset, paid.id));
+      // The ids of a timeline start at its time.
+      result.needs_timeline |= std::cmp_greater(paid.id, cluster.state.began_ns / kNsPerUs);
+    } else if (known.state != sbe::PaymentState::CLAIMED || known.detail == kParkingClaimant) {
+      result.parked[paid.id] = paid.transaction;
+      result.needs_timeline |= known.state != sbe::PaymentState::CLAIMED;
+    }
+  }
+  for (const auto& [id, transaction] : result.parked) {
+    result.differences.push_back(fmt::format("{} holds withdrawal {}, which was {}", cluster.name,
+                                             id, transaction.empty() ? "not paid" : "paid"));
+  }
+  return Status::Ok();
+}
+
+// By its address if possible, because the connector repeats it in that form.
+Status CreditLostDeposit(const TimelineClient& client, const std::string& cluster,
+                         const CustodyRecord::Deposit& deposit) {
+  RestParameters parameters;
+  parameters.Add("externalId", deposit.id).Add("asset", deposit.asset);
+  parameters.Add("network", deposit.network).Add("amount", deposit.amount);
+  if (deposit.time_ms != 0) {
+    parameters.Add("time", static_cast<std::uint64_t>(deposit.time_ms));
+  }
+  if (!deposit.address.empty()) {
+    RestParameters addressed = parameters;
+    addressed.Add("address", deposit.address);
+    if (!deposit.tag.empty()) {
+      addressed.Add("addressTag", deposit.tag);
+    }
+    Status status = client.PostToCustody(cluster, "deposit", addressed);
+    if (status.code() != StatusCode::kInvalidArgument || deposit.account == 0) {
+      return status;
+    }
+  }
+  return client.PostToCustody(cluster, "deposit", parameters.Add("accountId", deposit.account));
+}
+
+}  // namespace
+
+Result<PaymentComparison> ComparePayments(const TimelineClient& client, const ClusterFacts& cluster,
+                                          const CustodyRecord& record) {
+  PaymentComparison result;
+  LOCKSTEP_RETURN_IF_ERROR(CompareWithdrawals(client, cluster, record, result));
+  std::vector<std::string> ids(record.deposits.size());
+  std::ranges::transform(record.deposits, ids.begin(), &CustodyRecord::Deposit::id);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto receipts, client.Receipts(cluster.name, "deposits", ids));
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const CustodyRecord::Deposit& deposit = record.deposits[i];
+    if (receipts[i].state == sbe::PaymentState::NONE) {
+      result.deposits.push_back(deposit);
+      result.differences.push_back(fmt::format("{} lacks deposit {} of {} {}", cluster.name,
+                                               deposit.id, deposit.amount, deposit.asset));
+    }
+  }
+  return result;
+}
+
+Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
+                      const PaymentComparison& comparison, std::vector<std::string>& unrepaired) {
+  for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
+    Status status = CreditLostDeposit(client, cluster.name, deposit);
+    if (status.code() == StatusCode::kInvalidArgument) {
+      unrepaired.push_back(fmt::format("deposit {} of {} {}: {}", deposit.id, deposit.amount,
+                                       deposit.asset, status.message()));
+    } else if (!status.ok()) {
+      return status;
+    }
+  }
+  for (const auto& [id, transaction] : comparison.parked) {
+    RestParameters parameters;
+    parameters.Add("id", id).Add("claimant", kParkingClaimant);
+    if (!transaction.empty()) {
+      parameters.Add("txId", transaction);
+    }
+    LOCKSTEP_RETURN_IF_ERROR(client.PostToCustody(
+        cluster.name, transaction.empty() ? "withdrawal/release" : "withdrawal/confirm",
+        parameters));
+  }
+  for (const TimelineRequest& payout : comparison.payouts) {
+    LOCKSTEP_RETURN_IF_ERROR(client.Send(cluster, payout));
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep

@@ -1,0 +1,36 @@
+// Compares the custody cluster's payments with the custody system's record, and books what it lacks.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "base/status.h"
+#include "protocol/timeline/timeline.h"
+#include "reconciliation/cluster_facts.h"
+#include "reconciliation/reconciler.h"
+#include "reconciliation/timeline_client.h"
+
+namespace lockstep {
+
+struct PaymentComparison {
+  std::vector<std::string> differences;
+  bool needs_timeline = false;  // the cluster has lost a payment, and has not noticed
+  std::vector<CustodyRecord::Deposit> deposits;  // to credit
+  // The withdrawals that a timeline parks, each with its transaction; empty: it was not paid.
+  std::map<std::uint64_t, std::string> parked;
+  std::vector<TimelineRequest> payouts;
+};
+
+// Changes nothing. kInvalidArgument: the record has an unknown asset, or an invalid amount or id.
+[[nodiscard]] Result<PaymentComparison> ComparePayments(const TimelineClient& client,
+                                                        const ClusterFacts& cluster,
+                                                        const CustodyRecord& record);
+
+// Requires a held cluster that needs no timeline. Adds the refused deposits to `unrepaired`.
+[[nodiscard]] Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
+                                    const PaymentComparison& comparison,
+                                    std::vector<std::string>& unrepaired);
+
+}  // namespace lockstep
