@@ -458,7 +458,7 @@ def test_lost_transfers_are_reconciled_as_the_page_says(clusters):
     assert (peer["cluster"], peer["sent"], peer["received"], [row["id"] for row in peer["open"]]) == ("B", 1, 0, [1])
     clusters.start_standby()
     wait_until(lambda: clusters._responds(f"http://{clusters.standby}/leaderz") and "BTC" in page(clusters.standby, "/api/v3/exchangeInfo"), TIMEOUT_S)
-    clusters.admin("cluster", "set", "A", f"{clusters.standby}/{clusters.standby_sbe}")
+    wait_until(lambda: clusters.standby_sbe in page(clusters.coordinator, "/coordinator/v1/map"), TIMEOUT_S)
     clusters.admin("reconcile", "--apply")
 
     new("POST", "transfer", **funds, amount=16, to="B")

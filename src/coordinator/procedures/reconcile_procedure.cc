@@ -135,25 +135,18 @@ Result<MoneyReport> ReconcileExchange(const ClusterCall& call, const PartitionMa
   for (const PartitionCluster& cluster : map->clusters) {
     options.clusters.push_back(cluster.name);
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto before, ReadFirstPages(call, *map));
   std::vector<std::string> differences;
-  bool is_compared = false;
   const auto compare = [&](const std::vector<SymbolOwner>& owners) -> Status {
-    is_compared = true;
     if (options.apply) {
       LOCKSTEP_RETURN_IF_ERROR(AwaitQueuedActions(call, *map));
     }
-    LOCKSTEP_RETURN_IF_ERROR(CompareFreezes(call, before, options.apply, differences));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto facts, ReadFirstPages(call, *map));
+    LOCKSTEP_RETURN_IF_ERROR(CompareFreezes(call, facts, options.apply, differences));
     return CompareOwners(call, *map, owners, options.apply, differences);
   };
   options.before_reopening = compare;
   LOCKSTEP_ASSIGN_OR_RETURN(auto report, ReconcileMoney(call, options));
-  if (!is_compared) {
-    // The clusters were not held, so a migration under way must run its course.
-    std::erase_if(report.owners, [&](const SymbolOwner& owner) {
-      const ListedMigration* const migration = map->FindMigration(owner.symbol);
-      return migration != nullptr && migration->phase != MigrationPhase::kSettled;
-    });
+  if (!options.apply) {
     LOCKSTEP_RETURN_IF_ERROR(compare(report.owners));
   }
   report.differences.insert(report.differences.end(), differences.begin(), differences.end());

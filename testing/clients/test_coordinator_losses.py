@@ -1,0 +1,140 @@
+"""Clusters and their Coordinator go back to copies of their directories, and a cluster is retired."""
+
+import json
+import shutil
+import subprocess
+
+import pytest
+import requests
+from clusters import Clusters
+from customer_venue import admin, send
+from exchange import wait_until
+
+ORDER = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": 1000}
+
+
+class CopiedClusters(Clusters):
+    def run(self, command, code=0):
+        return admin(self.coordinator, self.keys["admin"], command, code)
+
+    def ask(self, cluster, method, path, **parameters):
+        return send(self.address(cluster), self.keys["admin"], method, f"/admin/v1/{path}", **parameters).json()
+
+    def holds(self, account):
+        return [sum(float(row["free"]) for row in self.ask(cluster, "GET", "account", accountId=account).get("balances", [])) for cluster in "AB"]
+
+    def is_frozen(self, account):
+        return self.ask("A", "GET", "account", accountId=account).get("status") == "DISABLED"
+
+    def trades(self):
+        return send(self.address("A"), self.keys["maker"], "POST", "/api/v3/order", **ORDER).ok
+
+    def transfer(self, amount):
+        assert self.ask("A", "POST", "transfer", accountId=7, asset="USDT", amount=amount, to="B")["number"]
+        wait_until(lambda: not self.ask("A", "GET", "transfers")["transfers"])
+
+    def map(self):
+        return requests.get(f"http://{self.coordinator}/coordinator/v1/map", timeout=5).json()
+
+    def await_map(self):
+        for cluster in "AB":
+            wait_until(lambda: requests.get(f"http://{self.address(cluster)}/cluster/v1/map", timeout=5).json().get("map") == self.map())
+
+    def copy(self, labels, source, target):
+        for label in labels:
+            self.kill(label)
+        for label in labels:
+            shutil.rmtree(self.data / (label + target), ignore_errors=True)
+            subprocess.run(["cp", "-a", self.data / (label + source), self.data / (label + target)], check=True)
+            if label == "coordinator":
+                self.start_coordinator()
+            else:
+                self.start((label[0], 0))
+                self.await_leader(label[0])
+
+    def back_up(self, *labels):
+        self.copy(labels, "", ".copy")
+
+    def restore(self, *labels):
+        self.copy(labels, ".copy", "")
+
+
+@pytest.fixture
+def venue():
+    running = CopiedClusters(1, edges=0)
+    try:
+        for account in (7, 8):
+            running.ask("A", "POST", "account", accountId=account)
+            running.ask("B", "POST", "account", accountId=account)
+        running.ask("A", "POST", "deposit", accountId=7, asset="USDT", amount=100, source=9, number=1)
+        yield running
+    finally:
+        print(running.tail())
+        running.stop()
+
+
+def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operator(venue, tmp_path):
+    venue.back_up("A0")
+    venue.run("account disable 8")
+    venue.restore("A0")
+    wait_until(lambda: venue.is_frozen(8))
+    venue.transfer(30)
+    assert venue.trades() and "Nothing differs" in venue.run("reconcile").stdout
+
+    venue.restore("A0")
+    wait_until(lambda: venue.ask("A", "GET", "timeline")["held"])
+    assert json.loads(venue.run("--json reconcile", 1).stdout)["waiting"] == ["A"]
+    assert "has a Coordinator" in admin(venue.address("A"), venue.keys["admin"], "reconcile --apply", 1).stderr
+    admin(venue.coordinator, venue.keys["maker"], "reconcile --apply", 1)
+    for text, problem in (("", "empty"), ("kind;id;account;asset;amount;txId\nwithdrawal;1,8E+15;7;USDT;1,5;tx\n", "all its digits")):
+        (tmp_path / "record.csv").write_text(text)
+        assert problem in venue.run(f"reconcile --apply --custody {tmp_path}/record.csv", 2).stderr
+    assert venue.holds(7) == [100, 30] and not venue.trades()
+    venue.run("reconcile --apply")
+    assert venue.holds(7) == [70, 30] and venue.is_frozen(8) and venue.trades()
+    venue.transfer(5)
+    assert venue.holds(7) == [65, 35]
+
+
+def test_a_peer_brings_back_the_freeze_and_the_map_that_the_coordinator_has_lost(venue):
+    venue.back_up("A0", "coordinator")
+    venue.run("account disable 8")
+    venue.run("symbol move BTCUSDT --to B")
+    venue.await_map()
+    known = venue.map()
+    venue.restore("A0", "coordinator")
+    wait_until(lambda: venue.is_frozen(8) and venue.map()["epoch"] > known["epoch"])
+    assert venue.map()["symbols"] == known["symbols"]
+    wait_until(lambda: venue.ask("A", "GET", "timeline")["held"])
+    venue.run("reconcile --apply")
+    venue.run("symbol move BTCUSDT --to A")
+    assert venue.trades()
+
+
+def test_a_restored_queue_runs_no_action_twice(venue):
+    venue.kill("A0")
+    venue.run("account enable 8", 1)
+    venue.back_up("coordinator")
+    venue.start(("A", 0))
+    wait_until(lambda: venue.admin("actions") == "none\n")
+    venue.restore("coordinator")
+    wait_until(lambda: venue.admin("actions") == "none\n")
+    assert (venue.data / "A0/audit.log").read_text().count("SET_ACCOUNT_STATUS") == 1
+
+
+def test_a_cluster_leaves_only_without_funds(venue):
+    venue.transfer(30)
+    assert "is a node of cluster A" in venue.run(f"cluster set B {venue.address('A')}/127.0.0.1:1", 1).stderr
+    venue.run("cluster drain B --to A")
+    assert "holds customers' funds" in venue.run("cluster remove B", 1).stderr
+    venue.run("account disable 7")
+    assert "account 7 keeps USDT" in venue.run("cluster drain B --to A --funds", 1).stderr
+    venue.run("account enable 7")
+    venue.run("cluster drain B --to A --funds")
+    assert venue.holds(7) == [100, 0]
+    venue.run("cluster remove B")
+
+    venue.kill("B0")
+    venue.run(f"cluster set B {venue.address('B')}/127.0.0.1:1")
+    assert "--abandon" in venue.run("cluster remove B", 1).stderr
+    venue.run("cluster remove B --abandon")
