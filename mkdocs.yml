@@ -130,6 +130,7 @@ nav:
           - docs/formats/cluster-log.md
           - docs/formats/contents.md
           - docs/formats/fix-notes.md
+          - docs/formats/records.md
           - docs/formats/history.md
           - docs/formats/journal.md
           - docs/formats/keys.md

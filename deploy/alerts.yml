@@ -295,6 +295,13 @@ groups:
           summary: "{{ $labels.instance }} is at {{ $value | humanizePercentage }} of its limit on {{ $labels.pool }}; at the limit, new ones are rejected."
           runbook: "Raise the setting in [engine] and restart."
           docs: docs/capacity.md#resize-a-pool
+      - alert: LockstepRecordsFill
+        expr: lockstep_records_bytes / ignoring(service) group_left lockstep_records_capacity_bytes > 0.6
+        labels: {severity: ticket}
+        annotations:
+          summary: "The records of {{ $labels.service }} take {{ $value | humanizePercentage }} of their room in the log; at 75%, new users and keys are refused."
+          runbook: "Raise store_mib in [auth], and restart the nodes one by one."
+          docs: docs/auth.md#in-the-log
       - alert: LockstepPoolFullSoon
         expr: predict_linear(lockstep_engine_pool_used[6h], 3 * 86400) > lockstep_engine_pool_size and lockstep_engine_pool_used / lockstep_engine_pool_size > 0.25
         for: 30m

@@ -55,6 +55,7 @@ def measure_all(program: str, size: Size, rounds: int) -> dict[str, Cost]:
         with session_cases.over_websockets(run):
             for cases in (*rounds * (trader_cases.spot_orders, trader_cases.futures_orders), trader_cases.other_reads):
                 cases(run)
+        service_cases.records_in_the_log(run)
         run.measure("an idle second", idle_second)
         for _ in range(min(rounds, 3)):
             sweep_cases.sweeps(run)

@@ -69,6 +69,13 @@ def nodes(rest: str, sbe: str) -> str:
     return json.dumps([{"node": 0, "rest": f"http://{rest}", "webSocket": f"ws://{rest}", "sbe": sbe}])
 
 
+def records_in_the_log(run: CaseRunner) -> None:
+    venue = run.venue
+    (folder := venue.folder / "auth-in-log").mkdir(0o700)
+    for _ in range(run.rounds):
+        run.measure("CommitRecords", lambda: venue.run("auth", "--data", folder, "--home", venue.http, "--home-secret", venue.secret, "skip-accounts", "1").encode())
+
+
 def start_coordinator(run: CaseRunner) -> None:
     """Restarts the exchange as cluster A. The map gets a tenth of the symbols."""
     venue = run.venue

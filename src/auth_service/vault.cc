@@ -83,6 +83,7 @@ std::optional<std::string> Vault::Transaction::Read(const std::string& name) {
     return std::nullopt;
   }
   read.version = (*record)->version;
+  read.key_id = PlainReader((*record)->value).Take<std::uint64_t>();
   auto text = vault_.Open(**record);
   if (!text) {
     status_ = text.error();
@@ -140,8 +141,23 @@ void Vault::AddLines(Transaction& transaction) {
   transaction.Write(kLogHead, std::to_string(link.number) + " " + link.hash);
 }
 
+// Until a rotation begins, other instances may lack the next key. Rewriting the first record makes the
+// transaction conflict with a rotation that begins meanwhile.
+const MasterKey& Vault::ChooseKey(Transaction& transaction) const {
+  if (!next_ || transaction.writes_.empty()) {
+    return key_;
+  }
+  const auto first = transaction.Read(kFirstRecord);
+  if (!first || transaction.reads_[kFirstRecord].key_id == next_->id()) {
+    return *next_;
+  }
+  transaction.Write(kFirstRecord, *first);
+  return key_;
+}
+
 Vault::CommitResult Vault::Commit(Transaction& transaction) {
   AddLines(transaction);
+  const MasterKey& key = ChooseKey(transaction);
   Status status = transaction.status();
   if (status.ok() && !transaction.writes_.empty()) {
     std::vector<RecordWrite> writes;
@@ -151,7 +167,7 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
       write.priority = transaction.priority_;
       write.expected_version = transaction.reads_[name].version;
       if (text) {
-        write.value = SealRecord(next_ ? *next_ : key_, name, *text);
+        write.value = SealRecord(key, name, *text);
         Wipe(*text);
       }
     }

@@ -41,7 +41,7 @@ class Vault {
   // Anybody can cause a refusal, so further ones are only counted.
   static constexpr std::uint64_t kMaxRefusalsPerMinute = 120;
 
-  // `next`: the key that replaces `key` while a rotation is in progress. It seals all new writes.
+  // `next`: the key that replaces `key`. It seals all new writes once the rotation has begun.
   Vault(RecordStore& store, MasterKey key, std::optional<MasterKey> next, const Clock& clock);
 
   class Transaction {
@@ -83,6 +83,7 @@ class Vault {
     Status status_;
     RecordPriority priority_ = RecordPriority::kChange;
     struct FirstRead {
+      std::uint64_t key_id = 0;
       std::uint64_t version = 0;
       std::optional<std::string> text;
     };
@@ -151,6 +152,7 @@ class Vault {
 
   [[nodiscard]] CommitResult Commit(Transaction& transaction);
   void AddLines(Transaction& transaction);
+  [[nodiscard]] const MasterKey& ChooseKey(Transaction& transaction) const;
   [[nodiscard]] std::vector<std::byte> SealRecord(const MasterKey& key, const std::string& name,
                                                   std::string_view text) const;
   [[nodiscard]] Result<std::string> Open(const StoredRecord& record) const;

@@ -37,7 +37,8 @@ Status ExchangeProcess::StartGateways(const WebServerOptions& web_options) {
   std::vector<WebRoute> routes;
   LOCKSTEP_RETURN_IF_ERROR(role_->AddServices(metrics_, routes));
   const auto leads = [this] {
-    return phase_ != NodePhase::kStopping && leadership_.HoldsLease(clock_.MonotonicNs());
+    return phase_ != NodePhase::kStopping && leadership_.HoldsLease(clock_.MonotonicNs()) &&
+           !timeline_.keeper().loss();
   };
   keys_->SetOwnNode(records_.Open(config_,
                                   {.clock = clock_,

@@ -119,7 +119,8 @@ Result<RecordResponse> LogStore::CallNode(Node& node, RecordRequest& request) {
       return std::move(*response);
     }
     if (response->kind == RecordResponse::Kind::kOldRules) {
-      return Error(StatusCode::kUnavailable, "rules 9 are not active (docs/upgrade.md)");
+      return Error(StatusCode::kUnavailable,
+                   "rules 9 are not active (docs/operations.md#new-versions)");
     }
     if (response->kind != RecordResponse::Kind::kRepeat) {
       break;

@@ -1,4 +1,4 @@
-// The RecordStore contract, tested against SQLite and a real etcd.
+// The RecordStore contract, tested against SQLite, a real etcd and an engine.
 #include "store/record_store.h"
 
 #include <gmock/gmock.h>
@@ -15,6 +15,7 @@
 
 #include "base/clock.h"
 #include "store/etcd_store.h"
+#include "store/record_node_for_test.h"
 #include "store/sqlite_store.h"
 #include "testing/launch/local_etcd.h"
 #include "testing/support/temporary_directory.h"
@@ -46,10 +47,16 @@ class RecordStoreTest : public ::testing::TestWithParam<std::string> {
       ASSERT_TRUE(etcd) << etcd.error().message();
       etcd_ = std::move(*etcd);
     }
+    if (GetParam() == "log") {
+      node_ = std::make_unique<RecordNode>();
+    }
     store_ = Open();
   }
   // A second store on the same data, as another process would open it.
   [[nodiscard]] std::unique_ptr<RecordStore> Open() const {
+    if (node_ != nullptr) {
+      return node_->Open();
+    }
     if (etcd_ != nullptr) {
       return std::make_unique<EtcdStore>(EtcdLocation{.members = etcd_->addresses()}, clock_);
     }
@@ -69,6 +76,7 @@ class RecordStoreTest : public ::testing::TestWithParam<std::string> {
   const TemporaryDirectory directory_;
   const SystemClock clock_;
   std::unique_ptr<LocalEtcd> etcd_;
+  std::unique_ptr<RecordNode> node_;
   std::unique_ptr<RecordStore> store_;
 };
 
@@ -160,7 +168,7 @@ TEST_P(RecordStoreTest, RecognizesPointsInItsHistory) {
   EXPECT_FALSE(store_->WasAt({.version = second.version + 1, .commit = second.commit}).value());
 }
 
-INSTANTIATE_TEST_SUITE_P(Stores, RecordStoreTest, ::testing::Values("sqlite", "etcd"),
+INSTANTIATE_TEST_SUITE_P(Stores, RecordStoreTest, ::testing::Values("sqlite", "etcd", "log"),
                          [](const auto& param_info) { return param_info.param; });
 
 }  // namespace

@@ -24,6 +24,15 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepDown"}', value: 1}]}
 
+  - name: LockstepRecordsFill
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_records_bytes{instance="a",cluster="A",service="auth"}', values: '50x10 70x10'}
+      - {series: 'lockstep_records_capacity_bytes{instance="a",cluster="A"}', values: '100x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepRecordsFill"}', value: 1}]}
+
   - name: LockstepRestarts
     interval: 1m
     input_series:

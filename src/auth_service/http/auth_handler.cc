@@ -10,6 +10,7 @@
 #include "auth/crypto/seal.h"
 #include "auth/feed/sealed_messages.h"
 #include "base/logging.h"
+#include "base/status.h"
 #include "gateway/customer_address.h"
 
 namespace lockstep {
@@ -92,8 +93,12 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
 void AuthHandler::KeepArchiving() {
   constexpr std::chrono::milliseconds kIdlePause{5'000};
   constexpr std::chrono::milliseconds kBusyPause{20};
+  // A step also shows that an unreachable store is back, and edges choose a service by its health.
+  const auto idle_pause = [&] {
+    return kIdlePause / (service_.vault().Problem().code() == StatusCode::kUnavailable ? 20 : 1);
+  };
   for (Result<bool> stepped = false;
-       archiver_.Pause(stepped.value_or(false) ? kBusyPause : kIdlePause);) {
+       archiver_.Pause(stepped.value_or(false) ? kBusyPause : idle_pause());) {
     const bool has_worked = stepped.has_value();
     stepped = service_.audit_archive().Step();
     if (has_worked && !stepped && service_.vault().Problem().ok()) {
