@@ -139,9 +139,6 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
   }
   const std::string directory = data_part::kAuth.In(config.data_directory);
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
-  // Take the same lock as a standalone service, so that a master key rotation detects the running
-  // service.
-  LOCKSTEP_ASSIGN_OR_RETURN(service_lock_, LockDataDirectory(directory, clock_, kKeysLockWaitNs));
   UserSettings settings;
   settings.registration_is_open = config.auth.registration_is_open;
   settings.attempts.changes_per_hour = config.customers.auth_changes_per_hour;
@@ -149,6 +146,9 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
   AuthPlace place{.directory = directory, .begin_anew = config.begin_anew};
   if (config.auth.store_is_in_log) {
     LOCKSTEP_ASSIGN_OR_RETURN(place.log, LocateLog(config));
+  } else {
+    // The same lock as a separate service's, so that a rotation or a move detects this one.
+    LOCKSTEP_ASSIGN_OR_RETURN(service_lock_, LockDataDirectory(directory, clock_, kKeysLockWaitNs));
   }
   LOCKSTEP_ASSIGN_OR_RETURN(service_, AuthService::Open(place, settings, clock_));
   return Status::Ok();
