@@ -84,7 +84,8 @@ Status CreditLostDeposit(const TimelineClient& client, const std::string& cluste
   parameters.Add("externalId", deposit.id).Add("asset", deposit.asset);
   parameters.Add("network", deposit.network).Add("amount", deposit.amount);
   if (deposit.time_ms != 0) {
-    parameters.Add("time", static_cast<std::uint64_t>(deposit.time_ms));
+    parameters.Add("arrivalSeconds",
+                   static_cast<std::uint64_t>(deposit.time_ms / (kNsPerSecond / kNsPerMs)));
   }
   if (!deposit.address.empty()) {
     RestParameters addressed = parameters;

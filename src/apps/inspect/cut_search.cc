@@ -12,6 +12,7 @@
 #include "apps/inspect/inspect_output.h"
 #include "apps/inspect/past_state.h"
 #include "base/time_units.h"
+#include "engine/matching_engine.h"
 
 namespace lockstep {
 namespace {
@@ -82,6 +83,10 @@ Result<std::vector<ClusterSheet>> FindCut(std::span<const ClusterSource> sources
     const ClusterSource& behind = sources[lag->cluster];
     PrintInspectNote(behind.Label() + "at " + MomentText(behind.state->moment()) + ", " +
                      lag->reason);
+    if (behind.state->engine().Timeline().money_waits != 0) {
+      return Error(StatusCode::kCorruption,
+                   behind.Label() + "the log has lost entries: run `lockstep admin reconcile`");
+    }
     if (attempt == kCutSetbacksNs.size()) {
       break;
     }

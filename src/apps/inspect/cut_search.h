@@ -16,6 +16,7 @@ namespace lockstep {
 
 // With several clusters, `moment` must be a time. kInvalidArgument: a cluster is missing or given
 // twice, or its data does not reach the moment. kUnavailable: no consistent cut was found.
+// kCorruption: the cluster that lags is on a timeline that has not been reconciled.
 [[nodiscard]] Result<std::vector<ClusterSheet>> FindCut(std::span<const ClusterSource> sources,
                                                         LogMoment moment);
 

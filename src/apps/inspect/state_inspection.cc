@@ -33,6 +33,8 @@
 #include "liabilities/cut/consolidation.h"
 #include "liabilities/proof_file.h"
 #include "protocol/decimal.h"
+#include "reconciliation/cluster_facts.h"
+#include "reconciliation/comparison.h"
 
 namespace lockstep {
 namespace {
@@ -81,6 +83,24 @@ class Inspection {
       }
     }
     return Consolidate(cut_);
+  }
+
+  // Compares what the clusters of a cut have sent and received.
+  [[nodiscard]] Status CompareCrossings() const {
+    std::vector<ClusterFacts> clusters;
+    clusters.reserve(cut_.size());
+    for (const ClusterSheet& cluster : cut_) {
+      clusters.push_back(
+          {.name = cluster.name, .rules = cluster.sheet.rules, .rows = cluster.sheet.facts});
+    }
+    const ClusterComparison comparison = CompareClusters(clusters, Motion::kStill);
+    for (const std::string& difference : comparison.differences) {
+      PrintInspectNote("audit: " + difference);
+    }
+    return comparison.differences.empty()
+               ? Status::Ok()
+               : Status(StatusCode::kCorruption,
+                        "the clusters differ: run `lockstep admin reconcile`");
   }
 
   // The time of the cut's latest entry.
@@ -249,6 +269,7 @@ Status InspectAudit(const StateArguments& arguments) {
   const bool has_custody = !arguments.custody_file.empty();
   Inspection inspection(arguments);
   LOCKSTEP_RETURN_IF_ERROR(inspection.Load(/*needs_all=*/has_custody));
+  LOCKSTEP_RETURN_IF_ERROR(inspection.CompareCrossings());
   for (const ClusterSource& source : inspection.sources()) {
     if (const Status audited = source.state->engine().Audit(); !audited.ok()) {
       return {audited.code(), source.Label() + audited.message()};
