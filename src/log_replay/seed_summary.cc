@@ -12,7 +12,6 @@
 #include "engine/state/debt.h"
 #include "engine/state/engine_state.h"
 #include "lockstep_sbe/PaymentState.h"
-#include "log_replay/lost_tail.h"
 #include "protocol/decimal.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/timeline/timeline.h"

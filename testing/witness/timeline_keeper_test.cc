@@ -168,6 +168,18 @@ TEST_F(TimelineKeeperTest, ADeposedLeaderBeginsNoTimeline) {
   EXPECT_EQ(first_.keeper.state().id, 0U);
 }
 
+TEST_F(TimelineKeeperTest, AnEntryOfTheSecondSiteBeginsOneTimeline) {
+  const std::int64_t lost_ns = NextNumber();
+  first_.Execute();
+  const std::size_t before = first_.log.size();
+  for (int report = 0; report < 2; ++report) {
+    first_.keeper.OnLostEntry(lost_ns);
+    first_.Commit();
+    EXPECT_EQ(first_.keeper.state().cause, TimelineCause::kWitness);
+    EXPECT_EQ(first_.log.size(), before + 1);
+  }
+}
+
 TEST_F(TimelineKeeperTest, AForgottenRunIsNoLoss) {
   const LogPoint old = first_.Point();
   for (std::size_t run = 0; run <= TimelineView::kMaxRuns; ++run) {

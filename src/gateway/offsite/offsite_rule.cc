@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/continuity_guards.h"
+#include "base/time_units.h"
 
 namespace lockstep {
 
@@ -26,6 +27,7 @@ CopyEnd OffsiteRule::Confirmed(std::int64_t applied_position) {
     } else if (std::exchange(copy.compared, copy.reported) != copy.reported) {
       if (const auto is_own = has_entry_(copy.reported)) {
         copy.has_forked = !*is_own;
+        copy.forked_at = copy.reported;
         copy.matched = *is_own ? copy.reported : CopyEnd();
       }
     }
@@ -35,5 +37,18 @@ CopyEnd OffsiteRule::Confirmed(std::int64_t applied_position) {
 }
 
 bool OffsiteRule::HasFork() const { return std::ranges::any_of(copies_, &Copy::has_forked); }
+
+CopyEnd OffsiteRule::LostEntry(const CopyEnd& own) const {
+  // Within one log, a later entry is never this much older.
+  constexpr std::int64_t kSkewNs = 5 * kNsPerSecond;
+  for (const Copy& copy : copies_) {
+    const CopyEnd& end = copy.reported;
+    if ((copy.has_forked && end == copy.forked_at) ||
+        (end.position > own.position && end.time_ns < own.time_ns - kSkewNs)) {
+      return end;
+    }
+  }
+  return {};
+}
 
 }  // namespace lockstep

@@ -35,6 +35,8 @@ class OffsiteRule {
   // The newest confirmed entry, or none. Calls `has_entry` once for each new report.
   [[nodiscard]] CopyEnd Confirmed(std::int64_t applied_position);
   [[nodiscard]] bool HasFork() const;
+  // An entry of a copy that the log will never have, or none. `own` is the last applied entry.
+  [[nodiscard]] CopyEnd LostEntry(const CopyEnd& own) const;
 
  private:
   struct Copy {
@@ -42,6 +44,7 @@ class OffsiteRule {
     CopyEnd compared;
     CopyEnd matched;
     bool has_forked = false;
+    CopyEnd forked_at;  // the entry that has shown it
   };
 
   HasEntry has_entry_;

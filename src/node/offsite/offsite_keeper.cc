@@ -12,6 +12,7 @@
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
+#include "gateway/admin/witness/timeline_keeper.h"
 #include "gateway/offsite/held_responses.h"
 #include "net/web/metrics.h"
 #include "node/config/exchange_config.h"
@@ -42,11 +43,13 @@ std::optional<CopyEnd> CopyEndOfStatus(const std::string& status) {
 }  // namespace
 
 OffsiteKeeper::OffsiteKeeper(const ExchangeConfig& config, const Clock& clock,
-                             const StateMachineDriver& driver, OffsitePosition& position)
+                             const StateMachineDriver& driver, OffsitePosition& position,
+                             TimelineKeeper& timeline)
     : config_(config),
       clock_(clock),
       driver_(driver),
       position_(position),
+      timeline_(timeline),
       // The fence keeper and the sequencer report the errors of these two.
       channel_(FenceChannel::Open(config)),
       log_base_(ReadLogBase(config.data_directory).value_or(0)) {}
@@ -81,6 +84,12 @@ void OffsiteKeeper::Step() {
   EndWaiverIfCaughtUp(confirmed);
   if (!has_fork_.exchange(rule_.HasFork()) && has_fork_) {
     LogError("offsite", "ALARM: the second site has entries that this cluster lacks");
+  }
+  const CopyEnd own{.position = driver_.applied_position(), .time_ns = driver_.time_ns()};
+  // If entries were applied between the two readings, they describe no single entry.
+  if (const CopyEnd lost = rule_.LostEntry(own);
+      lost.position != 0 && own.position == driver_.applied_position()) {
+    timeline_.OnLostEntry(lost.time_ns);
   }
 
   const std::int64_t now_ns = clock_.MonotonicNs();

@@ -24,13 +24,14 @@ namespace lockstep {
 
 class Metrics;
 class StateMachineDriver;
+class TimelineKeeper;
 struct ExchangeConfig;
 
 class OffsiteKeeper {
  public:
   // The arguments must outlive the keeper. `clock` tells the log's time.
   OffsiteKeeper(const ExchangeConfig& config, const Clock& clock, const StateMachineDriver& driver,
-                OffsitePosition& position);
+                OffsitePosition& position, TimelineKeeper& timeline);
   ~OffsiteKeeper() { loop_.Stop(); }
   OffsiteKeeper(const OffsiteKeeper&) = delete;
   OffsiteKeeper& operator=(const OffsiteKeeper&) = delete;
@@ -60,6 +61,7 @@ class OffsiteKeeper {
   const Clock& clock_;
   const StateMachineDriver& driver_;
   OffsitePosition& position_;
+  TimelineKeeper& timeline_;
   const Result<FenceChannel> channel_;
   const std::int64_t log_base_;
   OffsiteRule rule_{[this](const CopyEnd& end) { return HasEntry(end); }};

@@ -143,8 +143,9 @@ class MemberRole final : public ReplicaRole {
   }
 
   void AddOffsiteWait(Metrics& metrics, std::vector<WebRoute>& routes) {
-    offsite_ = std::make_unique<OffsiteKeeper>(config_, parts().clock, parts().driver,
-                                               parts().membership->offsite());
+    offsite_ =
+        std::make_unique<OffsiteKeeper>(config_, parts().clock, parts().driver,
+                                        parts().membership->offsite(), parts().timeline.keeper());
     offsite_handler_ =
         std::make_unique<OffsiteHandler>(OffsiteHandler::Parts{.config = config_,
                                                                .clock = parts().clock,

@@ -113,6 +113,17 @@ TimelineKeeper::Finding TimelineKeeper::Check(const LogPoint& point) {
   return Finding::kLost;
 }
 
+void TimelineKeeper::OnLostEntry(std::int64_t time_ns) {
+  const std::scoped_lock lock(mutex_);
+  const Progress now = parts_.progress();
+  // Only a timeline that begins after that time can tell a repeat from a new loss.
+  if (now.epoch != 0 && now.rules >= kRulesOfTimelines && view_.state.began_ns <= time_ns &&
+      time_ns < now.time_ns) {
+    Submit(
+        BeginRequest({.cause = TimelineCause::kWitness, .position = view_.state.began_position}));
+  }
+}
+
 std::optional<LogPoint> TimelineKeeper::Point() const {
   const std::scoped_lock lock(mutex_);
   const Progress now = parts_.progress();

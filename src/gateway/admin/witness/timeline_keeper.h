@@ -64,6 +64,8 @@ class TimelineKeeper {
   void Step();
 
   [[nodiscard]] Finding Check(const LogPoint& point);
+  // The second site has an entry with this time, which the log lacks. May be repeated.
+  void OnLostEntry(std::int64_t time_ns);
   // Covers all that this node has executed as leader. Empty if it has logged no run.
   [[nodiscard]] std::optional<LogPoint> Point() const;
 
