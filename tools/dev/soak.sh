@@ -64,6 +64,8 @@ soak_continuity() {
   compile release lockstep lockstep_class_archive
   provide_test_python
   LOCKSTEP_CONTINUITY_FULL=1 LOCKSTEP_SHIPPED_TIMEOUTS=1 stage continuity build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_continuity.py
+  LOCKSTEP_CONTINUITY_RUNS=${LOCKSTEP_CONTINUITY_RUNS:-$(((rounds + 3) / 4))} LOCKSTEP_SEED=${LOCKSTEP_SEED:-$RANDOM} \
+    stage continuity-faults build/clients/python/bin/python -m pytest -v testing/clients/test_continuity_faults.py
 }
 
 soak_greedy() {
