@@ -1394,6 +1394,101 @@ paths:
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/timeline:
+    get:
+      summary: The timeline, and the facts that a reconciliation compares
+      parameters:
+        - name: after
+          in: query
+          description: The previous page's `next`
+          schema: {type: string}
+        - name: withdrawals
+          in: query
+          description: Ids, separated by commas. The rows are then their receipts
+          schema: {type: string}
+        - name: deposits
+          in: query
+          description: The same for external ids. Both lists together have at most 25 ids
+          schema: {type: string}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Timeline'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    post:
+      summary: 'For Coordinators and `admin reconcile`: run one step of matching.md, Timelines'
+      parameters:
+        - name: step
+          in: query
+          required: true
+          schema: {type: string, enum: [BEGIN, ACTION, HOLD, PROCEED, RESUME, END, AGREE, CORRECT, COLLECT, PAYOUT, OWN, DISOWN]}
+        - name: timeline
+          in: query
+          description: The current timeline's id
+          schema: {type: integer, format: int64}
+        - name: position
+          in: query
+          description: BEGIN does nothing if a timeline has begun after this position
+          schema: {type: integer, format: int64}
+        - name: number
+          in: query
+          description: Of the action, transfer, migration or withdrawal
+          schema: {type: integer, format: int64}
+        - name: peer
+          in: query
+          description: Name of the other cluster
+          schema: {type: string}
+        - name: accountId
+          in: query
+          schema: {type: integer, format: int64}
+        - name: assetId
+          in: query
+          schema: {type: integer}
+        - name: units
+          in: query
+          description: An amount in the asset's smallest unit
+          schema: {type: integer, format: int64}
+        - name: symbolId
+          in: query
+          schema: {type: integer}
+        - name: closeMarkets
+          in: query
+          schema: {type: boolean}
+        - name: resumeWithdrawals
+          in: query
+          schema: {type: boolean}
+        - name: sent
+          in: query
+          schema: {type: boolean}
+        - name: credited
+          in: query
+          schema: {type: boolean}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TimelineStep'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/risk:
     get:
       summary: Open interest and the accounts nearest to liquidation
@@ -1861,6 +1956,49 @@ components:
         amount: {$ref: '#/components/schemas/Decimal'}
         to: {type: string}
         number: {type: integer, description: Counts the transfers to that cluster}
+    TimelineStep:
+      type: object
+      additionalProperties: false
+      required: [act, result, audit]
+      properties:
+        act: {type: string}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
+        result: {type: integer, description: The units that COLLECT has taken; or above 0 if DISOWN must be repeated}
+    Timeline:
+      type: object
+      additionalProperties: false
+      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, closedMarkets, lastAction, rows, next]
+      properties:
+        rules: {type: integer}
+        position: {type: integer}
+        timeline: {type: integer, description: 0 if the log has lost nothing}
+        cause: {type: string, enum: [NONE, PROMOTION, RESTORE, RECOVERY, NEW_LOG, COPIED_DATA, POWER_LOSS, LOST_DISKS, WITNESS]}
+        lostAfter: {type: integer, description: A log position}
+        time: {type: integer, description: When the timeline began}
+        moneyWaits: {type: boolean}
+        held: {type: boolean}
+        closedMarkets: {type: integer}
+        lastAction: {type: integer, description: The last action of the Coordinator's queue that this log has}
+        next: {type: string, description: 0 on the last page}
+        rows:
+          type: array
+          description: See TimelineFact in src/protocol/timeline/timeline.h. Zeros are left out
+          items:
+            type: object
+            additionalProperties: false
+            required: [kind]
+            properties:
+              kind: {type: string, enum: [PAIR, ASSET, SYMBOL, OPEN, REFUSED, CROSSING, HORIZON, SHORTFALL, PAYOUT, WITHDRAWAL, RECEIPT]}
+              name: {type: string}
+              state: {type: integer}
+              peer: {type: integer}
+              number: {type: integer}
+              detail: {type: integer}
+              accountId: {type: integer}
+              units: {type: integer}
+              assetId: {type: integer}
+              symbolId: {type: integer}
     TransferResults:
       type: object
       additionalProperties: false
@@ -1877,8 +2015,8 @@ components:
             required: [number, next, state]
             properties:
               number: {type: integer}
-              next: {type: integer, description: The number that the target expects next}
-              state: {type: string, enum: [CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, REPEATED]}
+              next: {type: integer, description: The number that the target expects next; on the source a tag of the timeline}
+              state: {type: string, enum: [CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, CONFLICT, REPEATED]}
     Transfers:
       type: object
       additionalProperties: false

@@ -84,6 +84,7 @@ def transfers(run: CaseRunner) -> None:
     run.call("POST /admin/v1/transfers/in", source=cluster, settled=0, list=json.dumps(run.call("GET /admin/v1/transfers", cluster=cluster)))
     run.call("POST /admin/v1/transfers/end, credited", target=cluster, credited=1)
     run.call("POST /admin/v1/transfers/end, refused", target=cluster, refused=2)
+    run.call("POST /admin/v1/timeline", step="ACTION", timeline=run.call("GET /admin/v1/timeline")["timeline"], number=0)
 
 
 def migration(run: CaseRunner) -> None:

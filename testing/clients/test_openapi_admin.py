@@ -157,6 +157,23 @@ def walk_custody(call, customer):
     call("DELETE", "account/positions", accountId=account)
 
 
+def walk_timeline(call):
+    """A lost transfer is booked on a new timeline."""
+    call("POST", "timeline", step="BEGIN", position=call("GET", "timeline")["position"], closeMarkets=True)
+    first = call("GET", "timeline")
+    assert first["moneyWaits"] and first["closedMarkets"]
+    lost = {"timeline": first["timeline"], "peer": "B", "number": 9}
+    correction = {"step": "CORRECT", "accountId": 7, "assetId": 2, "symbolId": 0, "units": 3, "sent": True, **lost}
+    assert "STALE_REPAIR" in call("POST", "timeline", 409, **correction)["msg"]
+    call("POST", "timeline", step="HOLD")
+    call("POST", "timeline", **correction)
+    call("POST", "timeline", step="END", credited=True, **lost)
+    assert [row["units"] for row in call("GET", "timeline", after=first["next"])["rows"] if row["kind"] == "CROSSING"][-1] == 3
+    assert [row.get("state") for row in call("GET", "timeline", withdrawals="999", deposits="one,none")["rows"]] == [None, 4, None]
+    call("POST", "timeline", step="RESUME", timeline=first["timeline"], resumeWithdrawals=True)
+    assert call("GET", "timeline")["closedMarkets"] == 0
+
+
 def walk_books(call):
     call("GET", "funds")
     assert call("GET", "risk", limit=5)["contracts"]
@@ -184,6 +201,7 @@ def test_every_operation_matches_its_schema(venue):
     walk_transfers(call)
     walk_migrations(call)
     walk_custody(call, Rest(venue.address, venue.keys["maker"]))
+    walk_timeline(call)
     walk_books(call)
     lines = call("GET", "audit", **{"from": 1}, limit=1000)
     for line in lines:  # the schema check above only covers the first line

@@ -172,6 +172,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   const std::uint16_t id = context_.template_id;
   if (FamilyOf(id) == CommandFamily::kMigration ||  // the model does not implement §12
       id == sbe::CommitRecords::SBE_TEMPLATE_ID ||  // nor the records
+      id == sbe::TimelineStep::SBE_TEMPLATE_ID ||   // nor timelines
       (rules_ < 8 && FamilyOf(id) == CommandFamily::kCustody) ||
       (rules_ < 8 && id == sbe::SessionStep::SBE_TEMPLATE_ID) ||
       (rules_ < 6 && FamilyOf(id) == CommandFamily::kContract) ||

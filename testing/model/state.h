@@ -310,8 +310,9 @@ struct PeerCluster {
   std::uint64_t last_sent = 0;
   std::uint64_t last_received = 0;
   std::uint64_t settled = 0;
-  std::map<std::uint64_t, Transfer> open;     // by number
-  std::map<std::uint64_t, Transfer> refused;  // by number
+  std::map<std::uint64_t, Transfer> open;      // by number
+  std::map<std::uint64_t, Transfer> refused;   // by number
+  std::map<std::uint64_t, Transfer> contents;  // of the numbers credited since rules 9
 };
 
 // The result of a command, as returned to a repeated request.

@@ -150,6 +150,13 @@ void ModelEngine::TransferIn(std::span<const std::byte> command) {
       state = State::REFUSED;
       transfer.reason = refused->second.reason;
     }
+    const auto& known = state == State::REFUSED ? cluster.refused : cluster.contents;
+    if (const auto first = known.find(number);
+        rules_ >= 9 && first != known.end() &&
+        (first->second.account != transfer.account || first->second.asset != transfer.asset ||
+         first->second.amount != transfer.amount)) {
+      state = State::CONFLICT;
+    }
   } else if (number > cluster.last_received + 1) {
     // an earlier transfer is missing
   } else if (const Reason reason = WhyNotCredited(codec); reason == NONE) {
@@ -161,6 +168,9 @@ void ModelEngine::TransferIn(std::span<const std::byte> command) {
     assets_.at(transfer.asset).deposits_less_withdrawals += transfer.amount;
     ApplyTransfer(transfer.account, transfer.asset, transfer.amount, number);
     cluster.last_received = number;
+    if (rules_ >= 9) {
+      cluster.contents[number] = transfer;
+    }
   } else if (CountTransfers(&PeerCluster::refused) < limits_.max_accounts) {
     state = State::REFUSED;
     transfer.reason = reason;

@@ -31,7 +31,8 @@ const std::set<std::string> kNotOnTheWire = {
     "BatchEnd",     "LeadershipTerm",  "TransferOut",   "TransferIn",     "TransferDone",
     "TransferBack", "TransferReport",  "FundsMissing",  "TransferRow",    "TransferPair",
     "MoveSymbol",   "ImportChunk",     "ImportAhead",   "MoveReport",     "SymbolPart",
-    "MarginRow",    "OpenInterestRow", "SessionStep",   "SessionEvent",   "CommitRecords"};
+    "MarginRow",    "OpenInterestRow", "TimelineStep",  "TimelineReport", "TimelineRow",
+    "SessionStep",  "SessionEvent",    "CommitRecords"};
 // Only the HTTP gateways and history use these.
 const std::set<std::string> kCustodyMessages = {
     "SetCustodyTerms", "AddDepositAddress", "AssignDepositAddress", "ListWithdrawalAddress",
