@@ -156,8 +156,8 @@ function(lockstep_tests)
     set(tests ${sources})
     list(FILTER tests INCLUDE REGEX "_test\\.cc$")
     # Sanitizers are too slow for three JVMs that hold sub-second elections, and they replace malloc, so purity_test could not count allocations.
-    # Packages and benchmarks are never built with a sanitizer.
-    if(NOT tests OR (name MATCHES "^(failover|three_nodes|faults|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
+    # Packages and benchmarks are never built with a sanitizer, and continuity_test replaces the thread functions that sanitizers intercept.
+    if(NOT tests OR (name MATCHES "^(failover|three_nodes|faults|sdk_package|purity|tools_program|continuity)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
       continue()
     endif()
     if(name MATCHES "^(support|model|launch)$")
@@ -171,6 +171,8 @@ function(lockstep_tests)
     endif()
   endforeach()
   if(LOCKSTEP_SANITIZE STREQUAL "")
+    # testing/continuity/platform.cc replaces functions whose objects also hold others.
+    target_link_options(continuity_test PRIVATE LINKER:--allow-multiple-definition)
     add_dependencies(sdk_package_test lockstep_sdk)
     add_dependencies(tools_program_test programs)
     foreach(name IN LISTS LOCKSTEP_CLUSTER_TESTS)
