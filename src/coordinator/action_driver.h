@@ -52,7 +52,8 @@ class ActionDriver {
 
   // By cluster: the timeline whose lost actions have been queued again.
   [[nodiscard]] const std::map<std::string, std::uint64_t>& timelines() const { return timelines_; }
-  // How long the oldest pending action has been queued; 0: there is none. Threads: any.
+  // How long the oldest pending action has been queued; 0: there is none.
+  // Threads: any.
   [[nodiscard]] double OldestPendingSeconds() const;
 
  private:

@@ -113,7 +113,7 @@ void AddClusterSubcommands(const AdminBuilder& build) {
   build.Argument(remove, "name", "cluster", "Cluster name, e.g. A");
   remove.add_flag_callback(
       "--abandon", [arguments] { arguments->parameters.emplace_back("abandon", "true"); },
-      "Give up the customers' funds and open transfers of a cluster that is gone for good");
+      "Give up the customers' funds and open transfers of a cluster that is permanently lost");
   build.Sends(remove, RestMethod::kDelete, "/coordinator/v1/cluster");
   CLI::App& drain =
       *cluster.add_subcommand("drain", "Migrate all of a cluster's markets to another cluster");
