@@ -89,7 +89,10 @@ class ClusterComparer {
 
   void ReportLoss(const FactIndex& cluster, const FactIndex& other, const std::string& text,
                   bool is_gap = false) {
-    result_.went_back.insert(cluster.name());
+    // Two moving clusters may have handed a symbol over between their reads.
+    if (motion_ == Motion::kStill || cluster.Waits() || other.Waits()) {
+      result_.went_back.insert(cluster.name());
+    }
     Report(cluster, other, text, is_gap);
   }
 
