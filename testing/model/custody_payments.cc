@@ -69,7 +69,7 @@ void Custody::ExpireReceipts() {
     if ((engine_.now_ns_ / kNsPerSecond - oldest.finished_s) / 86'400 >= 30 &&
         CountRows().receipts > 32 * PoolOfAccounts()) {
       state_.expired.insert(oldest.id);
-      state_.horizon_s = std::max(state_.horizon_s, oldest.arrived_s);
+      state_.horizon_s = std::max(state_.horizon_s, oldest.horizon_s);
       state_.expiring.pop_front();
     }
   }
@@ -132,7 +132,7 @@ Reason Custody::Credit(Command command) {
   deposit.owner = deposit.account;
   deposit = Record(deposit);
   if (arrived_s != 0) {
-    state_.expiring.push_back({deposit.id, now_s, arrived_s});
+    state_.expiring.push_back({deposit.id, now_s, now_s + 86'400});
   }
   total += deposit.amount;
   EnsureRow(deposit.account);

@@ -35,7 +35,7 @@ struct CustodyState {
   struct Expiring {
     std::uint64_t id = 0;
     std::int64_t finished_s = 0;
-    std::int64_t arrived_s = 0;
+    std::int64_t horizon_s = 0;  // once it has expired
   };
   using Allowlist = std::array<std::optional<Listed>, 20>;
 

@@ -247,7 +247,7 @@ RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) 
   custody.last_payment_id = deposit.id;
   custody.receipts.Put(key, {deposit.id, ContentOf(deposit)});
   if (arrived_s != 0) {
-    custody.LetExpire({.id_key = key, .arrived_s = arrived_s}, state_.clock.now_ns);
+    custody.LetExpire({.id_key = key}, state_.clock.now_ns);
   }
   state_.ledger.AddDeposit(asset, deposit.amount);
   reporter_.ChangeBalance({.reason = sbe::LedgerReason::DEPOSIT,

@@ -94,7 +94,7 @@ std::int64_t CustodyTables::HeldIn(std::uint32_t asset_id) const {
 }
 
 void CustodyTables::LetExpire(ExpiringPayment payment, std::int64_t now_ns) {
-  payment.finished_s = static_cast<std::uint32_t>(now_ns / kNsPerSecond);
+  payment.finished_s = now_ns / kNsPerSecond;
   expiring_.Put({expiry_.queued++}, payment);
 }
 
@@ -113,7 +113,10 @@ void CustodyTables::ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns) 
         receipts.Erase(key);
       }
     }
-    expiry_.horizon_s = std::max<std::uint64_t>(expiry_.horizon_s, oldest->arrived_s);
+    if (oldest->withdrawal == 0) {
+      // The latest arrival that the deposit could state, so a repeat need not state the same one.
+      expiry_.horizon_s = static_cast<std::uint64_t>(oldest->finished_s + kNsPerDay / kNsPerSecond);
+    }
     expiry_.withdrawal = std::max(expiry_.withdrawal, oldest->withdrawal);
     expiring_.Erase(place);
   }

@@ -48,8 +48,7 @@ struct Receipt {
 struct ExpiringPayment {
   TableKey id_key{};             // its PaymentIdKey; zeros: that receipt stays, or there is none
   std::uint64_t withdrawal = 0;  // 0: a deposit
-  std::uint32_t finished_s = 0;  // Unix time
-  std::uint32_t arrived_s = 0;   // of a deposit, as the connector has stated it
+  std::int64_t finished_s = 0;   // Unix time
 };
 
 // A key that holds `scope` and the network's name.
@@ -112,7 +111,7 @@ class CustodyTables {
  private:
   struct Expiry {
     std::uint64_t queued = 0;      // payments so far; 0: snapshots and digests omit the queue
-    std::uint64_t horizon_s = 0;   // the latest arrival of a deposit whose receipt has expired
+    std::uint64_t horizon_s = 0;   // a day after the credit of the last expired deposit
     std::uint64_t withdrawal = 0;  // the highest id whose outcome has expired
   };
 
