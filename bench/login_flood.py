@@ -65,7 +65,7 @@ class SetUp:
             floods = [pool.submit(self.flood, stopped) for _ in range(CLIENTS * is_flooded)]
             try:
                 output = subprocess.check_output([LOCKSTEP, "bench", "sbe", "--sbe", f"127.0.0.1:{self.port + 1}", "--keys", self.directory / "node/dev-keys.json",
-                                                  "--rates", str(rate), "--seconds", str(seconds), "--json"])
+                                                  "--rates", str(rate), "--seconds", str(seconds), "--json", "--dir", "/dev/shm"])  # skips its slow test of the disk
             finally:
                 stopped.set()
         result = json.loads(output)["rates"][0]

@@ -126,7 +126,7 @@ def test_the_backup_stores_and_the_secrets_rebuild_the_exchange(tmp_path):
         for host in site.hosts:
             host.follow(restore)
         site.start_routing()
-        (tmp_path / "custody.csv").write_text(run(sys.executable, EXAMPLE / "play_chain.py", tmp_path / "chain.db", "record"))
+        (tmp_path / "payments.csv").write_text(run(sys.executable, EXAMPLE / "play_chain.py", tmp_path / "chain.db", "payments"))
         for customer in (alice, bob, carol):
             customer.log_in()
         alice.balances()  # all clusters have their keys
