@@ -144,15 +144,15 @@ def test_the_backup_stores_and_the_secrets_rebuild_the_exchange(tmp_path):
 
 
 def upgrade(site):
-    """Yields after each step."""
-    first = site.home[0]
-    for host, unit in [(first, "auth"), *((host, "node") for host in site.hosts), (first, "coordinator")]:
+    """Yields after each step. In the short form, cluster B keeps the released program."""
+    first, hosts = site.home[0], site.hosts if IS_FULL else site.home
+    for host, unit in [(first, "auth"), *((host, "node") for host in hosts), (first, "coordinator")]:
         host.stop(unit)
         host.program = LOCKSTEP
         host.start(unit)
         host.await_unit(unit)
         yield
-    for host in (first, site.hosts[-1]):
+    for host in {first, hosts[-1]}:
         retried(lambda host=host: host.follow([f"lockstep cluster --node {host.address()} --keys cluster/keys.json upgrade --activate"]), AssertionError)
     for unit, block in zip(("auth", "coordinator"), manual("Move an older cluster's records into the log"), strict=False):
         for line in block:
@@ -193,6 +193,7 @@ def test_a_release_with_sqlite_moves_into_the_log_while_a_bot_trades(tmp_path):
                 if (unit, path.name) != ("auth", "master.key"):
                     path.unlink()
         site.outside["edge"].kill()
+        first.start("auth")
         site.start_routing()
         assert alice.auth("GET", "user")["name"] == "alice", "her session has survived"
         bob.log_in()
