@@ -257,6 +257,8 @@ TEST_F(ReconcilerTest, AFuturesWalletPaysAndAContractsOrderIdsStayShort) {
                       feed, now_ns_));
     }
     now_ns_ += kNsPerSecond;
+    A().Send("tick");
+    now_ns_ += 3 * kNsPerSecond;
     EXPECT_THAT(A().Send("new account=1 symbol=7 buy limit price=100 qty=1 gtc"),
                 HasSubstr("report new"));
     return A().Events<sbe::ExecutionReport>().at(0).orderId();

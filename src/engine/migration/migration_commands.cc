@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "engine/losses/timeline_tables.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/migrated_requests.h"
 #include "engine/state/order_visits.h"
@@ -327,6 +328,10 @@ RejectReason MigrationCommands::Disown(std::uint32_t symbol_id, std::uint64_t nu
   }
   if (migration.IsOpen()) {
     Freeze(migration);
+    // If the symbol ever reopens here, it gets the status from before the timeline.
+    if (const std::uint64_t* const status = state_.timeline->closed_markets.Find({symbol_id})) {
+      migration.status = static_cast<std::uint8_t>(*status);
+    }
   } else if (migration.role == Role::AWAY && migration.parts != 0) {
     migration.parts -=
         DropExportedParts(state_, events_, CurrentSymbol(), kMaxDroppedParts, migration);

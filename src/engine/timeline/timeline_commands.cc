@@ -42,10 +42,15 @@ std::optional<TimelineRequest> DecodeTimelineStep(std::span<const std::byte> com
 
 bool MustWaitForReconciliation(const TimelineState& timeline, std::span<const std::byte> command) {
   const bool is_held = timeline.is_held != 0;
-  if ((!is_held && timeline.money_waits == 0) || !HasGuard(ContinuityGuard::kTimelineMoney)) {
+  const std::uint16_t id = ReadMessageHeader(command).template_id;
+  if (!HasGuard(ContinuityGuard::kTimelineMoney)) {
     return false;
   }
-  switch (const std::uint16_t id = ReadMessageHeader(command).template_id) {
+  if (!is_held && timeline.money_waits == 0) {
+    // Nothing would reopen a closed market on its new cluster.
+    return timeline.closed_markets != 0 && FamilyOf(id) == CommandFamily::kMigration;
+  }
+  switch (id) {
     case sbe::TransferOut::sbeTemplateId():
       return is_held || Decode<sbe::TransferOut>(command).reserved8() == 0;
     case sbe::InternalTransfer::sbeTemplateId():
