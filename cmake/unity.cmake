@@ -8,8 +8,9 @@
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')" OUTPUT_VARIABLE unity_python COMMAND_ERROR_IS_FATAL ANY)
 
 # Compiled separately. Planted bugs replace the objects of the first five files, which must therefore hold nothing else; the last file defines malloc.
+# testing/continuity replaces the functions of rest_client.cc, so no caller may inline them.
 set(lockstep_compiled_alone src/sequencer/state_machine_driver.cc src/sequencer/members/join_gate.cc src/sequencer/members/recovery_rule.cc
-  src/history/event_tail.cc src/base/clock.cc testing/purity/memory_counter.cc)
+  src/history/event_tail.cc src/base/clock.cc src/client/rest/rest_client.cc testing/purity/memory_counter.cc)
 
 # Sets `result` to each source's group. Every edit makes CMake run again, so the groups of unchanged sources are read from a file.
 function(lockstep_unity_groups list_file sources result)

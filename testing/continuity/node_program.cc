@@ -268,6 +268,10 @@ class Leader final : public HttpHandler {
       if (travel() && !copy.empty()) {
         rule.OnReport(OffsiteCopy::kStandby, {std::ssize(copy), copy.back()->time_ns});
         offsite.Confirm(rule.Confirmed(position()).position);
+        if (const CopyEnd lost = rule.LostEntry({position(), driver_.time_ns()});
+            lost.position != 0) {
+          timeline_.OnLostEntry(lost.time_ns);
+        }
       }
       site_.is_waived = site_.is_waived && offsite.confirmed() < position();
       offsite.SetWaived(site_.is_waived);

@@ -42,7 +42,7 @@ void OperatorDesk::OpenExchange() {
     Adjust(cluster.name(), 10'000);
   }
   RepeatAdjustments();
-  for (const int account : {2, 3, 4}) {
+  for (const int account : {2, 3}) {
     send("f1", kPost, fmt::format("/admin/v1/account?accountId={}", account));
   }
   send("f1", kPut, "/admin/v1/contract?symbol=FFFUSDT.P&fundAccountId=4&firstMark=1&feeds=1,2,3");

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -23,8 +24,10 @@
 #include "edge/order_funding.h"
 #include "engine/records/record_terms.h"
 #include "net/client/http_client.h"
+#include "net/http_request.h"
 #include "net/io_thread.h"
 #include "net/web/route_table.h"
+#include "net/web_handler.h"
 #include "relay/auth_relay.h"
 #include "relay/cluster_calls.h"
 #include "store/log_store.h"
@@ -36,6 +39,19 @@
 
 namespace lockstep::continuity {
 namespace {
+
+class VaultHealth final : public HttpHandler {
+ public:
+  explicit VaultHealth(const AuthService& service) : service_(service) {}
+
+  void Handle(const HttpRequest& /*request*/, std::shared_ptr<HttpResponder> responder) override {
+    responder->Send(
+        {.status = service_.vault().Problem().ok() ? kHttpOk : kHttpUnavailable, .body = {}});
+  }
+
+ private:
+  const AuthService& service_;
+};
 
 // Also installs the secret, which is the Auth service's master key too.
 Result<LogLocation> HomeLog(const Host& host, RecordService service) {
@@ -84,7 +100,8 @@ Status RunAuthService(Host& host) {
   IoThread loop;
   AuthHandler handler(*service, loop, SharedSecret());
   loop.Start();
-  Net().Serve({{.path = "/auth", .http = &handler}});
+  VaultHealth health(*service);
+  Net().Serve({{.path = "/auth", .http = &handler}, {.path = "/healthz", .http = &health}});
   handler.Stop();
   return Status::Ok();
 }

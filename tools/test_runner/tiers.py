@@ -50,6 +50,7 @@ SUITES = {
     "failover_test": quick(),
     "differential_test": rest("DifferentialTest.EngineAndModelAgreeOnEveryEvent"),
     "simulation_test": rest("Simulation.EachKindOfRunOnce", "Simulation.ASeedIsDeterministic"),
+    "continuity_test": rest(),
     "contracts_test": rest(),
     "deploy_test": rest(),
     "fairness_test": rest(),
