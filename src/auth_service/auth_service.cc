@@ -67,6 +67,7 @@ StoreLocation StorePlaceOf(const AuthPlace& place) {
 AuthService::AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> store,
                          MasterKeys keys, const UserSettings& settings, const Clock& clock)
     : clock_(clock),
+      is_in_log_(place.log.IsUsed()),
       store_(std::move(store)),
       vault_(*store_, std::move(keys.key), std::move(keys.next), clock),
       audit_archive_(vault_, place.directory + "/audit"),
@@ -119,7 +120,9 @@ Result<std::unique_ptr<AuthService>> AuthService::OpenInLog(const AuthPlace& pla
   const auto prepare = [place, &clock](RecordStore& log) -> Status {
     LOCKSTEP_ASSIGN_OR_RETURN(auto loaded, LoadMasterKeys(place.directory, false));
     Vault first(log, std::move(loaded.key), std::move(loaded.next), clock);
-    return BeginVault(place, first);
+    LOCKSTEP_RETURN_IF_ERROR(BeginVault(place, first));
+    // Gateways need the signing key before the first token.
+    return TokenService(first, clock).KeySetJson() ? Status::Ok() : first.Problem();
   };
   LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenRecordStore(StorePlaceOf(place), clock, prepare));
   auto keys = LoadMasterKeys(place.directory, false);

@@ -58,6 +58,7 @@ class AuthService {
                                                            std::string* old_key_file = nullptr);
 
   [[nodiscard]] const Clock& clock() const { return clock_; }
+  [[nodiscard]] bool is_in_log() const { return is_in_log_; }
   [[nodiscard]] Vault& vault() { return vault_; }
   [[nodiscard]] const Vault& vault() const { return vault_; }
   [[nodiscard]] AuditArchive& audit_archive() { return audit_archive_; }
@@ -83,6 +84,7 @@ class AuthService {
               const UserSettings& settings, const Clock& clock);
 
   const Clock& clock_;
+  const bool is_in_log_;
   std::unique_ptr<RecordStore> store_;
   Vault vault_;
   AuditArchive audit_archive_;

@@ -6,12 +6,11 @@ import shutil
 
 import pytest
 import requests
-from custody import api_at
 from exchange import LOCKSTEP
 from local_node import addresses, remove_drivers, write_settings
 from local_processes import TIMEOUT_S, Process, fetch, fetch_json, free_ports, wait_until
 from service_host import run
-from signed_api import Rejected, Unavailable
+from signed_api import Rejected, SignedApi, Unavailable
 
 PASSWORD = "correct horse battery"
 
@@ -36,7 +35,7 @@ class Venue(contextlib.ExitStack):
     def start(self, store, is_node=False):
         self.configure(store, is_node)
         process = self.launch("node" if is_node else "exchange", "--config", self.config)
-        wait_until(lambda: fetch(f"http://{self.address}/leaderz") and self.status()["rules"], process.tail)
+        wait_until(lambda: fetch(f"http://{self.address}/leaderz"), process.tail)
         return process
 
     def status(self):
@@ -57,7 +56,7 @@ class Venue(contextlib.ExitStack):
 
     def accepts(self, key):
         with contextlib.suppress(Rejected, Unavailable):
-            return bool(api_at(self.address, key).call("GET", "/api/v3/account"))
+            return bool(SignedApi(f"http://{self.address}", key["apiKey"], key["secretKey"]).call("GET", "/api/v3/account"))
         return False
 
 

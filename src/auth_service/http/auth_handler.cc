@@ -82,8 +82,10 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
       archiver_("audit archive", WorkerKind(node_keys), 1) {
   // Create the signing key now if there is none, so that gateways have it before the first token.
   // An error does not matter here: without the store, no tokens are issued.
-  const auto key_set = service.tokens().KeySetJson();
-  static_cast<void>(key_set.has_value());
+  // An embedding node's log is not running yet; that store creates the key on its first use.
+  if (node_keys == nullptr || !service.is_in_log()) {
+    static_cast<void>(service.tokens().KeySetJson().has_value());
+  }
   if (feed_secret) {
     feed_.emplace(service.feed(), std::move(*feed_secret), loop);
   }

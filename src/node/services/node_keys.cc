@@ -217,7 +217,8 @@ void NodeKeys::ReserveExisting(const std::vector<AccountId>& accounts) {
 void NodeKeys::AwaitReservations() const {
   const std::int64_t end_ns = clock_.MonotonicNs() + kFirstContactMs * kNsPerMs;
   while (service_ != nullptr &&
-         (!has_reserved_existing_ || reservations_->pending() != 0 || !feed_->AwaitContact(0)) &&
+         (!has_reserved_existing_ || reservations_->pending() != 0 ||
+          feed_->GetSummary().version == 0) &&
          clock_.MonotonicNs() < end_ns) {
     std::this_thread::sleep_for(kPollInterval);
   }
