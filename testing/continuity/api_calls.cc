@@ -59,6 +59,10 @@ Reply Signed(const std::string& host, HttpMethod method, std::string target,
                   .headers = {{"X-MBX-APIKEY", key.api_key}}});
 }
 
+Result<PartitionMap> ReadMap(const std::string& coordinator) {
+  return ParsePartitionMap(ReplyTo({.address = coordinator, .target = "/coordinator/v1/map"}).body);
+}
+
 Reply AskAuth(HttpMethod method, const std::string& target, const std::string& json,
               const std::string& token) {
   return ReplyTo({.address = "edge",

@@ -5,8 +5,10 @@
 #include <string>
 #include <string_view>
 
+#include "base/status.h"
 #include "client/credentials.h"
 #include "net/http_request.h"
+#include "routing/partition_map.h"
 
 namespace lockstep::continuity {
 
@@ -32,6 +34,7 @@ struct Reply {
 // `target` is a path, a question mark and any parameters. Each call is a new request.
 Reply Signed(const std::string& host, HttpMethod method, std::string target,
              const Credentials& key = kOperatorKey);
+[[nodiscard]] Result<PartitionMap> ReadMap(const std::string& coordinator);
 // Goes to the Auth service through the edge.
 Reply AskAuth(HttpMethod method, const std::string& target, const std::string& json,
               const std::string& token = {});

@@ -51,7 +51,7 @@ class ContinuityRun {
  private:
   void Open() {
     std::ranges::for_each(world_.Hosts(), &Host::Start);
-    Sim().SetMaxLateness(Sim().Between(100, 400) * kNsPerMs);
+    Sim().SetMaxLateness(Sim().Between(100, 600) * kNsPerMs);
     desk_.OpenExchange();
     for (int i = 0; i < 3; ++i) {
       static_cast<void>(customers_.emplace_back(world_, fmt::format("user{}", i)).Join());

@@ -28,8 +28,7 @@ Reply OkIf(bool holds, const std::string& otherwise = {}) {
 
 void AwaitRest(World& world) {
   world.Insist("a migration", [] {
-    const auto map =
-        ParsePartitionMap(Signed("coordinator2", HttpMethod::kGet, "/coordinator/v1/map?").body);
+    const auto map = ReadMap("coordinator2");
     return OkIf(map && std::ranges::all_of(map->migrations, [](const ListedMigration& one) {
                   return one.phase == MigrationPhase::kSettled;
                 }));

@@ -182,7 +182,7 @@ CustodyRecord OperatorDesk::ReadCustodyRecord() const {
 }
 
 Reply OperatorDesk::Reconcile(bool has_custody_record, std::int64_t max_requests) {
-  const auto map = ParsePartitionMap(AskCoordinator(HttpMethod::kGet, "/coordinator/v1/map?").body);
+  const auto map = ReadMap(asks_second_coordinator_ ? "coordinator2" : "coordinator1");
   if (!map) {
     return {0, map.error().message()};
   }
