@@ -59,7 +59,7 @@ BOBS_ADDRESS = event(16, "got address", "bob", address="play2")
 WITHOUT_BOB = {"logins": {"alice": 1, "bob": None}}
 LATE_BAN = event(15, "revoked", ban="late")
 WITHOUT_LATE_BAN = {"enforcers": {"key": set(CLUSTERS), "sam": set(CLUSTERS), "late": set()}}
-SHORTFALL = {"balances": balances(75), "books": usdt(75), "reported_loss": usdt(5)}
+SHORTFALL = {"balances": balances(75), "reported_loss": usdt(5)}
 
 
 def judge(events=(), loss=PROMOTION, without=None, **changes):
@@ -70,7 +70,7 @@ def judge(events=(), loss=PROMOTION, without=None, **changes):
                *(event(9, kind) for kind in ("deposited", "traded spot", "traded futures", "shut out", "migrated")),
                event(15, "ordered", **ORDER | {"id": 2, "name": "lost"})]
     outcome = {"chain": CHAIN, "holdings": usdt(70), "books": usdt(70), "reported_loss": {}, "balances": balances(70), "logins": {"alice": 1},
-               "orders": {"o1": "CANCELED"}, "enforcers": dict.fromkeys(("key", "sam"), set(CLUSTERS)), "owners": {"BTCUSDT": ["A"]}}
+               "orders": {"o1": "CANCELED"}, "open_orders": set(), "enforcers": dict.fromkeys(("key", "sam"), set(CLUSTERS)), "owners": {"BTCUSDT": ["A"]}}
     history = History([one for one in (*correct, *events) if one.kind != without], [loss])
     return {text.split(":")[0] for text in violations(history, Outcome(**outcome | changes))}
 
@@ -84,7 +84,8 @@ PLANTED = {
     "a cluster forgets a freeze": ("2", {"enforcers": {"key": set(CLUSTERS), "sam": {"B", "F"}}}),
     "a revocation is lost although B knew it": ("2", {"events": [LATE_BAN, event(16, "enforced", ban="late", cluster="B")]} | WITHOUT_LATE_BAN),
     "an old order is missing": ("3", {"orders": {}}),
-    "an old cancel is undone": ("3", {"orders": {"o1": "NEW"}}),
+    "an old cancel is undone": ("3", {"orders": {"o1": "NEW"}, "open_orders": {"o1"}}),
+    "a lost order looks open": ("3", {"orders": {"o1": "CANCELED", "lost": "NEW"}}),
     "a symbol has two owners": ("4", {"owners": {"BTCUSDT": ["A", "B"]}}),
     "a symbol has no owner": ("4", {"owners": {"BTCUSDT": []}}),
     "a withdrawal is paid twice": ("4", {"chain": CHAIN + CHAIN[1:], "holdings": usdt(40), "books": usdt(40), "balances": balances(40)}),

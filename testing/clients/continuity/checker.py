@@ -42,6 +42,9 @@ def acknowledged_orders_survive(history: History, outcome: Outcome) -> Iterator[
         has_survived = status == event["status"] or (status and event["status"] == "NEW")
         if not has_survived and not history.losses_of(event, *([FUTURES] if event["symbol"] == CONTRACT else SPOT)):
             yield f"3: an order is {status or 'missing'} after {event}"
+    listed = {name for name, status in outcome.orders.items() if status == "NEW"}
+    if listed != outcome.open_orders:
+        yield f"3: {sorted(listed - outcome.open_orders)} are open only in history, and {sorted(outcome.open_orders - listed)} only in the order books"
 
 
 def symbols_have_one_owner(_: History, outcome: Outcome) -> Iterator[str]:
@@ -69,7 +72,7 @@ def money_is_conserved(history: History, outcome: Outcome) -> Iterator[str]:
         yield f"4: customers have gained {gains}, and the reported loss is {loss}"
     for asset in PRICES:
         owed = sum(amounts.get(asset, 0) for amounts in outcome.balances.values())
-        if not owed == outcome.books.get(asset, 0) == outcome.holdings.get(asset, 0) + loss.get(asset, 0):
+        if not owed - loss.get(asset, 0) == outcome.books.get(asset, 0) == outcome.holdings.get(asset, 0):
             yield f"4: customers own {owed} {asset}; the books have {outcome.books.get(asset)}, and the custody {outcome.holdings.get(asset)}"
 
 

@@ -107,9 +107,9 @@ class Customer:
         self.call("DELETE", f"{root}/order", symbol=pair, origClientOrderId=name)
         self.history.record("cancelled", self.name, began, symbol=symbol, name=name, status="CANCELED")
 
-    def orders(self, symbol: str) -> dict[str, str]:
+    def orders(self, route: str, symbol: str, **page: int) -> dict[str, str]:
         root, pair = market(symbol)
-        return {order["clientOrderId"]: order["status"] for order in self.call("GET", f"{root}/allOrders", symbol=pair, limit=1000)}
+        return {order["clientOrderId"]: order["status"] for order in self.call("GET", f"{root}/{route}", symbol=pair, **page)}
 
     def _in_session(self, method: str, path: str, **fields: object) -> Any:
         self._token = self._token or self._ask_auth("POST", "login", name=self.name, password=PASSWORD)["accessToken"]

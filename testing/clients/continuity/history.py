@@ -71,5 +71,6 @@ class Outcome:
     balances: dict[str, Amounts]  # by customer, over all wallets
     logins: dict[str, int | None]  # the account that each customer's password opens
     orders: dict[str, str]  # the status, by client order id
+    open_orders: set[str]
     enforcers: dict[str, set[str]]  # the clusters that enforce each ban
     owners: dict[str, list[str]]  # the clusters on which each symbol is open

@@ -82,7 +82,7 @@ class Run:
 
     def _outcome(self) -> Outcome:
         chain, customers = self.installation.chain, {customer.name: customer for customer in self.workload.customers}
-        books, owners, orders = Counter(), {symbol: [] for symbol in SYMBOLS}, {}
+        books, owners, orders, open_orders = Counter(), {symbol: [] for symbol in SYMBOLS}, {}, set()
         for cluster in CLUSTERS:
             books.subtract({row["asset"]: Decimal(row["closing"]) for row in insist(self.operator.at, cluster, "GET", "trial-balance")["rows"]
                             if row["book"] == "CUSTODY"})
@@ -90,9 +90,10 @@ class Run:
                 if row["status"] == "TRADING":
                     owners[row["symbol"]].append(cluster)
         for name, symbol in {(event.customer, event["symbol"]) for event in self.history.of("ordered")}:
-            orders |= insist(customers[name].orders, symbol)
+            orders |= insist(customers[name].orders, "allOrders", symbol, limit=1000)
+            open_orders.update(insist(customers[name].orders, "openOrders", symbol))
         return Outcome(chain=chain.transfers(), holdings=chain.holdings(), books=books, reported_loss=self.operator.reported_loss, orders=orders, owners=owners,
-                       balances={name: insist(self._balances, customer) for name, customer in customers.items()},
+                       open_orders=open_orders, balances={name: insist(self._balances, customer) for name, customer in customers.items()},
                        logins={event.customer: insist(customers[event.customer].log_in) for event in self.history.of("registered")},
                        enforcers={ban.name: insist(ban.enforcers) for ban in self.workload.bans})
 
