@@ -178,6 +178,12 @@ Status SetOwner(PartitionMap& map, std::string_view symbol, const std::string& c
   if (placed == changed.symbols.end()) {
     return {StatusCode::kNotFound, "no cluster owns a symbol " + std::string(symbol)};
   }
+  // No log would refuse the steps of this migration, and another Coordinator may be sending them.
+  if (const ListedMigration* const next = map.FindMigration(symbol);
+      next != nullptr && next->number > number && next->phase == MigrationPhase::kMigrating &&
+      next->from == cluster) {
+    return Status::Ok();
+  }
   if (number != 0 && changed.FindMigration(symbol) == nullptr) {
     changed.migrations.push_back(
         {.symbol = placed->symbol, .from = placed->cluster, .to = cluster, .reason = {}});
