@@ -120,7 +120,7 @@ class ContinuityRun {
   void InjectFaults() {
     Net().SetFaultRate(Sim().OneIn(2) ? 0 : Sim().Between(50, 400));
     SleepMs(Sim().Between(200, 800));
-    for (std::int64_t left = Sim().Between(1, 3); left > 0; --left) {
+    for (std::int64_t left = Sim().OneIn(2) ? 1 : Sim().Between(2, 3); left > 0; --left) {
       ClusterSites& cluster = world_.clusters[Sim().OneIn(2) ? 0 : Sim().OneIn(4) ? 2 : 1];
       cluster.SnapshotDisk();
       AddCustomer();

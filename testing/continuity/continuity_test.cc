@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <map>
+#include <ostream>
 #include <string>
 
 #include "base/continuity_guards.h"
@@ -80,6 +81,10 @@ struct Omission {
   ContinuityGuard guard;
   std::uint64_t first_seed;  // only shortens the search
 };
+
+[[maybe_unused]] void PrintTo(const Omission& omission, std::ostream* out) {
+  *out << omission.name;
+}
 
 constexpr auto kOmissions = std::to_array<Omission>({
     {"HoldClaim", ContinuityGuard::kHoldClaim, 1},

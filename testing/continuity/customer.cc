@@ -38,14 +38,14 @@ Reply Customer::Join() {
 }
 
 Reply Customer::Register() {
-  const std::int64_t since_ns = Sim().now_ns();
+  registered_ns_ = Sim().now_ns();
   name_ += 'x';  // an attempt without a response may have taken the name
   Reply reply = Counted("registration", AskAuth(HttpMethod::kPost, "user", NameAndPassword(name_)));
   if (reply.ok()) {
     account_ = static_cast<std::uint64_t>(NumberOf(reply["accountId"]));
     world_.report.Require(!world_.told.users.contains(account_),
                           fmt::format("1: account {} has a second owner", account_));
-    world_.told.users[account_] = {name_, {.records = world_.home().LastEntry(since_ns)}};
+    world_.told.users[account_] = {name_, {.records = world_.home().LastEntry(registered_ns_)}};
   }
   return reply;
 }
@@ -70,6 +70,7 @@ Reply Customer::AskForAddress() {
     address_ = reply["address"];
     world_.report.Require(world_.told.addresses.emplace(address_, account_).second,
                           "1: a deposit address has a second owner");
+    world_.told.users[account_].has_address = world_.home().LastEntry(registered_ns_) != nullptr;
     Deposit("USDT");
     Deposit("BTC");
   }
@@ -115,7 +116,7 @@ void Customer::Trade() {
   const std::int64_t coins = Sim().Between(10, 120);
   const bool is_contract = symbol.ends_with(".P");
   if (is_contract) {
-    Signed("edge", HttpMethod::kPost, "/sapi/v1/futures/transfer?asset=USDT&type=1&amount=30",
+    Signed("edge", HttpMethod::kPost, "/sapi/v1/futures/transfer?asset=USDT&type=1&amount=100",
            key_);
   } else if (Sim().OneIn(6)) {
     Counted("cancel",
@@ -174,7 +175,7 @@ void Customer::Act() {
 void Customer::UseEverything() {
   world_.Insist("a new customer", [this] { return Join(); });
   world_.Insist("a withdrawal", [this] { return Withdraw(5); });
-  world_.Insist("a transfer from A", [this] { return Transfer("A", "F", 5); });
+  world_.Insist("a transfer from A", [this] { return Transfer("A", "F", 50); });
   world_.Insist("an order", [this] { return PlaceOrder("edge", key_, "BBBUSDT", true, 10); });
   world_.Insist("a transfer from F", [this] { return Transfer("F", "B", 5); });
 }

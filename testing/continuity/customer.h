@@ -39,6 +39,7 @@ class Customer {
   World& world_;
   std::string name_;
   std::uint64_t account_ = 0;
+  std::int64_t registered_ns_ = 0;
   std::string token_;
   Credentials key_;
   std::string address_;

@@ -37,6 +37,13 @@ void AwaitRest(World& world) {
   const auto await_empty = [&](ClusterSites& cluster, const std::string& target, const char* row) {
     world.Insist(target, [&] {
       const Reply list = Signed(cluster.host().name(), HttpMethod::kGet, target);
+      // The withdrawal of a frozen account waits for the operator.
+      if (list["state"] == "APPROVED" &&
+          Signed("custody", HttpMethod::kGet,
+                 "/admin/v1/account?accountId=" + list["accountId"])["status"] == "DISABLED") {
+        Signed("custody", HttpMethod::kPost,
+               "/admin/v1/custody/withdrawal/reject?id=" + list["id"]);
+      }
       return OkIf(list.ok() && !list.body.contains(row), list.body);
     });
   };
@@ -50,9 +57,7 @@ void AwaitRest(World& world) {
 
 void CheckIdentities(World& world) {
   for (const auto& [account, user] : world.told.users) {
-    const bool has_deposited = std::ranges::count(world.told.addresses, account,
-                                                  [](const auto& one) { return one.second; }) != 0;
-    if (user.knowers.AnySurvives() || (has_deposited && !world.went_behind_offsite)) {
+    if (user.knowers.AnySurvives() || (user.has_address && !world.went_behind_offsite)) {
       world.Insist("6: a login", [&name = user.name] { return LogIn(name); });
     }
   }
@@ -125,14 +130,12 @@ void CheckMarkets(World& world, OperatorDesk& desk) {
     world.report.Require(owners <= 1, "4: two clusters trade " + symbol);
     return OkIf(owners == 1, refusals);
   };
+  desk.StartIndex();
   std::vector<std::string> symbols;
   for (const auto& listing : world.told.listings) {
     if (listing.market.AnySurvives() && listing.placement.AnySurvives()) {
       symbols.push_back(listing.symbol);
-      world.Insist("the market " + listing.symbol, [&] {
-        desk.PostPrice();
-        return trade(listing.symbol);
-      });
+      world.Insist("the market " + listing.symbol, [&] { return trade(listing.symbol); });
     }
   }
   for (ClusterSites& cluster : world.clusters) {

@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/status.h"
+#include "base/time_units.h"
 #include "client/rest/rest_request.h"
 #include "coordinator/procedures/reconcile_procedure.h"
 #include "routing/partition_map.h"
@@ -52,8 +53,16 @@ void OperatorDesk::OpenExchange() {
                      "addressDelaySeconds=0",
                      asset));
   }
-  world_.Insist("the first price", [this] { return PostPrice(); });
+  StartIndex();
   send("f1", kPost, "/sapi/v1/futures/transfer?asset=USDT&type=1&amount=1000");
+}
+
+void OperatorDesk::StartIndex() {
+  world_.Insist("a price", [this] { return PostPrice(); });
+  for (int second = 0; second < 4; ++second) {
+    Sim().Skip(kNsPerSecond);
+    SleepMs(0);
+  }
 }
 
 Reply OperatorDesk::PostPrice() {
@@ -216,6 +225,10 @@ Reply OperatorDesk::Reconcile(bool has_custody_record, std::int64_t max_requests
     Sim().Trace("DIFFERENCE " + difference);
   }
   if (!result->unrepaired.empty()) {
+    // No part may remember the account of a deposit.
+    for (const auto& [address, account] : world_.told.addresses) {
+      Signed("custody", HttpMethod::kPost, fmt::format("/admin/v1/account?accountId={}", account));
+    }
     return {0, "unrepaired: " + result->unrepaired.front()};
   }
   for (const auto& deposit : options.custody.value_or(CustodyRecord()).deposits) {

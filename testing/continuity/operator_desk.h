@@ -20,7 +20,8 @@ class OperatorDesk {
   void OpenExchange();
   // One random act of a normal day, which may fail.
   void Act();
-  Reply PostPrice();
+  // Posts prices, and skips the seconds until the contract accepts orders.
+  void StartIndex();
 
   // Enters the cluster's current site into the map, and into the connector's settings.
   Reply Announce(ClusterSites& cluster);
@@ -39,6 +40,7 @@ class OperatorDesk {
   Reply List(const std::string& symbol, ClusterSites& cluster);
   void Adjust(const std::string& cluster, std::int64_t coins);
   void Freeze();
+  Reply PostPrice();
   [[nodiscard]] CustodyRecord ReadCustodyRecord() const;
 
   World& world_;

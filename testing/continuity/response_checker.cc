@@ -44,7 +44,10 @@ void ResponseChecker::OnResponse(const std::string& server, const HttpCall& call
   for (ClusterSites& cluster : world_.clusters) {
     if (cluster.host().name() == server) {
       FollowLoss(cluster, path, call);
-      if (call.method != HttpMethod::kGet) {
+      if (result.body.starts_with(R"({"units")")) {
+        world_.report.Count("funding by the edge");
+        CheckRefusals(cluster, "/sapi/v1/asset/transfer", call);
+      } else if (call.method != HttpMethod::kGet) {
         CheckRefusals(cluster, path, call);
         CheckIds(cluster, path, call, result.body);
         CheckRepairs(path, call);
@@ -113,8 +116,7 @@ void ResponseChecker::CheckIds(ClusterSites& cluster, std::string_view path, con
            {MemberOf(response, "position"), cluster.state().log.back()});
   } else if (path == "/admin/v1/moves/step" && SentParameter(call, "step") == "EXPORT_DONE") {
     world_.report.Count("migration");
-  } else if (response.starts_with(R"({"units")")) {
-    world_.report.Count("funding by the edge");
+
   } else if (loss.is_unheard) {
     return;  // the cluster cannot know which ids it has used
   } else if (path.ends_with("/withdraw/apply")) {

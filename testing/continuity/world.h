@@ -34,6 +34,7 @@ struct ClientHistories {
   struct User {
     std::string name;
     Knowers knowers;
+    bool has_address = false;  // for deposits, from the log that has the registration
   };
   struct Revocation {
     Credentials key;
