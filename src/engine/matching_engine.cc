@@ -1,7 +1,6 @@
 #include "engine/matching_engine.h"
 
 #include <cstring>
-#include <utility>
 
 #include "base/assert.h"
 #include "base/os/large_buffer.h"
@@ -101,7 +100,7 @@ Status MatchingEngine::LoadSnapshot(SnapshotReader& reader) {
   larger.SetSizes(LargerOf(larger.Sizes(), header.NeededSizes()));
   if (larger.Sizes() != parts().state.engine_limits().Sizes()) {
     dispatcher_ = std::make_unique<Dispatcher>(larger, sink_);
-    parts().state.timeline_listener = &timeline_listener_;
+    parts().state.timeline_listener = timeline_listener_;
   }
   Status status = LoadState(parts(), header, reader);
   if (status.ok()) {
@@ -120,7 +119,7 @@ void MatchingEngine::Grow() {
   EngineLimits larger = parts().state.engine_limits();
   larger.SetSizes(LargerOf(larger.Sizes(), parts().state.sizes()));
   dispatcher_ = std::make_unique<Dispatcher>(larger, sink_);
-  parts().state.timeline_listener = &timeline_listener_;
+  parts().state.timeline_listener = timeline_listener_;
   SnapshotHeader header{};
   Status loaded = ReadSnapshotHeader(snapshot, UINT32_MAX, header);
   loaded = loaded.ok() ? LoadState(parts(), header, snapshot) : loaded;
@@ -197,9 +196,9 @@ std::vector<Debt> MatchingEngine::Debts() const {
 
 TimelineState MatchingEngine::Timeline() const { return TimelineOf(parts().state); }
 
-void MatchingEngine::SetTimelineListener(std::function<void(const TimelineView&)> listener) {
-  timeline_listener_ = std::move(listener);
-  parts().state.timeline_listener = &timeline_listener_;
+void MatchingEngine::SetTimelineListener(TimelineListener& listener) {
+  timeline_listener_ = &listener;
+  parts().state.timeline_listener = timeline_listener_;
 }
 
 void MatchingEngine::GuardLostTail() { lockstep::GuardLostTail(parts().state); }

@@ -11,7 +11,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <span>
 #include <vector>
@@ -24,6 +23,7 @@
 #include "engine/config/engine_limits.h"  // IWYU pragma: export
 #include "engine/state/debt.h"
 #include "protocol/timeline/timeline.h"
+#include "protocol/timeline/timeline_listener.h"
 
 namespace lockstep {
 
@@ -76,8 +76,8 @@ class MatchingEngine final : public StateMachine {
   void TakeRecordsFrom(MatchingEngine& later);
 
   [[nodiscard]] TimelineState Timeline() const;
-  // The listener runs on the engine's thread, after a snapshot is loaded and after each change.
-  void SetTimelineListener(std::function<void(const TimelineView&)> listener);
+  // The listener must exist whenever the engine loads a snapshot or applies an entry.
+  void SetTimelineListener(TimelineListener& listener);
   // Changes the state outside the log, as for a seed: see timeline/loss_guards.h.
   void GuardLostTail();
 
@@ -104,7 +104,7 @@ class MatchingEngine final : public StateMachine {
   std::unique_ptr<Dispatcher> dispatcher_;
   const std::span<const std::byte> needed_soon_;  // the memory for PrefaultMemory
   std::size_t prefaulted_ = 0;
-  std::function<void(const TimelineView&)> timeline_listener_;
+  TimelineListener* timeline_listener_ = nullptr;
 };
 
 }  // namespace lockstep

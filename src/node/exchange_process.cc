@@ -140,7 +140,7 @@ ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr
       page_(MakeWebPage(config_)),
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
                      first_trading_loop()) {
-  engine_.SetTimelineListener(std::bind_front(&TimelineKeeper::OnState, &timeline_.keeper()));
+  engine_.SetTimelineListener(timeline_.keeper());
   events_.KeepOutOfForks();
   events_.SetStarting(true);
   router_reader_.SetBackground();

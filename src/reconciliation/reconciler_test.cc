@@ -20,6 +20,7 @@
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/TransferReport.h"
+#include "protocol/timeline/timeline_listener.h"
 #include "testing/support/lossy_cluster.h"
 
 namespace lockstep {
@@ -194,8 +195,12 @@ TEST_F(ReconcilerTest, AnOperatorsStatusOutlastsTheReconciliation) {
 
 TEST_F(ReconcilerTest, TheNewestRunsSurviveASnapshot) {
   Open();
-  TimelineView view;
-  A().engine().SetTimelineListener([&](const TimelineView& now) { view = now; });
+  struct Copy final : TimelineListener {
+    void OnState(const TimelineView& now) override { view = now; }
+    TimelineView view;
+  } copy;
+  TimelineView& view = copy.view;
+  A().engine().SetTimelineListener(copy);
   for (int run = 1; run <= 300; ++run) {
     A().Send(fmt::format("timeline_step run number={}", run));
   }
@@ -295,8 +300,8 @@ TEST_F(ReconcilerTest, TheCustodysRecordSettlesLostAndParkedPayments) {
            .account = 1},
           {.id = "d2", .asset = "A2", .network = "N", .amount = "9", .address = "unknown"}}};
   EXPECT_EQ(Reconcile(false).differences.size(), 5U);
-  for (int steps = 0; steps < 12; ++steps) {
-    static_cast<void>(TryReconcile(true, steps));
+  for (int steps = 0; !TryReconcile(true, steps); ++steps) {
+    ASSERT_LT(steps, 20);
   }
   EXPECT_THAT(Reconcile().unrepaired, ::testing::ElementsAre(HasSubstr("deposit d2")));
   EXPECT_EQ(Holds(1), 1'000 - 10 - 300 + 7);

@@ -104,7 +104,7 @@ class Leader final : public HttpHandler {
  public:
   Leader(Host& host, SiteState& site) : host_(host), site_(site) {
     Leadership::MakeSole(leadership_, 0);
-    engine_.SetTimelineListener([this](const auto& view) { timeline_.OnState(view); });
+    engine_.SetTimelineListener(timeline_);
     timeline_.SetLoss(site.loss);
     if (site.waits_for_copy) {
       membership_.offsite().Require([this] { return position(); }, [this] { Sim().Notify(this); });

@@ -34,7 +34,7 @@ std::int64_t NextNumber() {
 class Replica {
  public:
   explicit Replica(const Log& earlier = {}) {
-    engine_.SetTimelineListener(std::bind_front(&TimelineKeeper::OnState, &keeper));
+    engine_.SetTimelineListener(keeper);
     Follow(earlier);
   }
 

@@ -61,7 +61,8 @@ soak_upgrades() {
 }
 
 soak_continuity() {
-  compile release lockstep lockstep_class_archive continuity_test
+  compile release lockstep lockstep_class_archive continuity_test reconciliation_test
+  LOCKSTEP_SEEDS=$((rounds * 50)) stage reconciliation build/release/reconciliation_test
   LOCKSTEP_SEEDS=$((rounds * 50)) stage continuity-simulation build/release/continuity_test
   provide_test_python
   LOCKSTEP_CONTINUITY_FULL=1 LOCKSTEP_SHIPPED_TIMEOUTS=1 stage continuity build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_continuity.py

@@ -4,6 +4,7 @@
 
 #include "engine/losses/timeline_tables.h"
 #include "engine/records/record_table.h"
+#include "protocol/timeline/timeline_listener.h"
 
 namespace lockstep {
 namespace {
@@ -204,8 +205,9 @@ TimelineState TimelineOf(const EngineState& state) {
 }
 
 void PublishTimeline(const EngineState& state) {
-  if (state.timeline_listener != nullptr && *state.timeline_listener) {
-    (*state.timeline_listener)(state.timeline == nullptr ? TimelineView{} : state.timeline->View());
+  if (state.timeline_listener != nullptr) {
+    state.timeline_listener->OnState(state.timeline == nullptr ? TimelineView{}
+                                                               : state.timeline->View());
   }
 }
 

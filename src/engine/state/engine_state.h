@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -44,9 +43,9 @@
 namespace lockstep {
 
 class ServiceRecords;
+class TimelineListener;
 class TimelineTables;
 struct TimelineState;
-struct TimelineView;
 
 // Engine time, which comes from the log alone.
 struct EngineClock {
@@ -232,7 +231,7 @@ class EngineState {
   std::unique_ptr<SessionTable> sessions;    // null before OpenSessions
   std::unique_ptr<PendingWork> pending;      // null before OpenPendingWork
   std::unique_ptr<TimelineTables> timeline;  // null before OpenTimeline
-  const std::function<void(const TimelineView&)>* timeline_listener = nullptr;
+  TimelineListener* timeline_listener = nullptr;
   const CollateralSource* collateral = nullptr;  // null without contracts
   // How many resting orders the checks have looked at. Not replicated: tests count work with it.
   mutable std::uint64_t probed_orders = 0;

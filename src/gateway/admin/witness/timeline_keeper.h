@@ -18,10 +18,11 @@
 #include "protocol/timeline/log_point.h"
 #include "protocol/timeline/loss_note.h"
 #include "protocol/timeline/timeline.h"
+#include "protocol/timeline/timeline_listener.h"
 
 namespace lockstep {
 
-class TimelineKeeper {
+class TimelineKeeper final : public TimelineListener {
  public:
   struct Progress {
     std::uint64_t epoch = 0;  // the ingress epoch; 0: this node accepts no commands
@@ -47,7 +48,7 @@ class TimelineKeeper {
   explicit TimelineKeeper(Parts parts) : parts_(std::move(parts)) {}
 
   // The engine's timeline listener.
-  void OnState(const TimelineView& view);
+  void OnState(const TimelineView& view) override;
   [[nodiscard]] TimelineState state() const;
 
   // Call before this node can lead.
