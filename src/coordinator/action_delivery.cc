@@ -10,6 +10,7 @@
 #include "gateway/api/api_error.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "protocol/permissions.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
 #include "reconciliation/cluster_facts.h"
@@ -141,6 +142,11 @@ void ReadActionProgress(OperatorCalls& calls, const std::string& cluster, const 
           done(std::nullopt);
         }
       });
+}
+
+bool MustSkipProgress(const QueuedAction& action, const ClusterOutcome& failure) {
+  return (action.endpoint->roles & kPermissionHalt) != 0 &&
+         ErrorCodeIn(failure.response) == MakeError(ErrorKind::kRejectedApiKey).code;
 }
 
 void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, bool logs_marks,

@@ -20,6 +20,10 @@ using OnProgress = std::function<void(const std::optional<ActionQueue::Progress>
 void ReadActionProgress(OperatorCalls& calls, const std::string& cluster, const OnProgress& done,
                         const OnDelivery& failed);
 
+// Whether the action must go out although ReadActionProgress has failed like this: during a long
+// outage of the Auth service, the Coordinator's key can only halt and cancel.
+[[nodiscard]] bool MustSkipProgress(const QueuedAction& action, const ClusterOutcome& failure);
+
 // Calls `done` once. After a pending outcome, the action may or may not have executed; it is safe to deliver it again.
 // With `logs_marks`, the cluster is at due.expected. It then skips an action that it has executed,
 // and has logged the action's mark before any final outcome.

@@ -117,7 +117,10 @@ void ActionDriver::OnDue(const std::vector<ActionQueue::Due>& list) {
     if ((due.action || may_differ) && busy_.insert(due.cluster).second) {
       ReadActionProgress(
           calls_, due.cluster, [this, due](const auto& found) { Serve(due, found); },
-          [this](const ClusterOutcome& pending) { Pause(pending); });
+          [this, due](const ClusterOutcome& failure) {
+            due.action&& MustSkipProgress(*due.action, failure) ? Deliver(due, false)
+                                                                : Pause(failure);
+          });
     }
   }
   oldest_pending_ms_ = oldest_ms;
@@ -125,7 +128,7 @@ void ActionDriver::OnDue(const std::vector<ActionQueue::Due>& list) {
 
 void ActionDriver::Serve(const ActionQueue::Due& due,
                          const std::optional<ActionQueue::Progress>& found) {
-  ActionQueue::Progress progress = found.value_or(ActionQueue::Progress());
+  const ActionQueue::Progress progress = found.value_or(ActionQueue::Progress());
   if (progress != due.expected) {
     // Another Coordinator may just have delivered the action, and only it knows the outcome.
     const bool is_delivered = due.action && progress.mark == due.action->Mark();
@@ -136,8 +139,13 @@ void ActionDriver::Serve(const ActionQueue::Due& due,
     busy_.erase(due.cluster);
     return;
   }
-  progress.mark = found ? std::max(progress.mark, due.action->Mark()) : 0;
-  DeliverAction(calls_, due, found.has_value(),
+  Deliver(due, found.has_value());
+}
+
+void ActionDriver::Deliver(const ActionQueue::Due& due, bool logs_marks) {
+  ActionQueue::Progress progress = due.expected;
+  progress.mark = std::max(progress.mark, logs_marks ? due.action->Mark() : 0);
+  DeliverAction(calls_, due, logs_marks,
                 [this, number = due.action->number, progress](const ClusterOutcome& outcome) {
                   if (outcome.state == DeliveryState::kPending) {
                     return Pause(outcome);

@@ -61,7 +61,7 @@ class CopiedClusters(Clusters):
 
 @pytest.fixture
 def venue():
-    running = CopiedClusters(1, edges=0)
+    running = CopiedClusters(1)
     try:
         for account in (7, 8):
             running.ask("A", "POST", "account", accountId=account)
