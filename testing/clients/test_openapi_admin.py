@@ -140,7 +140,7 @@ def walk_custody(call, customer):
     assert call("GET", "custody/terms")[0]["unusedAddresses"] == 1
     customer.signed("GET", "/sapi/v1/capital/deposit/address", coin="USDT")
     call("POST", "custody/deposit", externalId="one", asset="USDT", amount="5", **address)
-    call("POST", "custody/deposit", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7)
+    call("POST", "custody/deposit", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7, arrivalSeconds=now_ms() // 1000)
     call("POST", "custody/withdrawal-address", accountId=account, **address)
     paid, released, rejected = (int(customer.signed("POST", "/sapi/v1/capital/withdraw/apply", coin="USDT", amount=5, **address)["id"]) for _ in range(3))
     call("DELETE", "custody/withdrawal-address", accountId=account, **address)
