@@ -1,5 +1,7 @@
 #include "auth_service/account_owners.h"
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -19,6 +21,7 @@ namespace {
 constexpr char kOwnersComplete[] = "owners-complete";
 constexpr char kNextAccount[] = "next-account";
 constexpr char kAccountsTimeline[] = "accounts-timeline";
+constexpr char kLastIssue[] = "last-issue";
 constexpr std::size_t kUsersPerPage = 1'000;
 constexpr std::size_t kAccountsPerCommit = RecordStore::kMaxWrites / 2;
 
@@ -38,6 +41,23 @@ void SkipLostAccounts(Vault::Transaction& transaction) {
   const std::uint64_t left = kLastRegisteredAccount - std::min(next, kLastRegisteredAccount);
   ContinueAccountsAbove(transaction, next + std::min(kMinGap + timeline % kGapRange, left / 16));
   transaction.Write(kAccountsTimeline, std::to_string(timeline));
+}
+
+std::string IssueText(std::uint64_t server, std::uint64_t next) {
+  return std::to_string(server) + " " + std::to_string(next);
+}
+
+// Ids are consecutive only while one node process issues them all. Another one may run on a disk
+// snapshot that no witness has noticed yet, or at a site that has been replaced.
+void SkipDoubtfulAccounts(Vault::Transaction& transaction, std::uint64_t server) {
+  constexpr std::uint32_t kMinGap = 10'000;
+  const std::uint64_t next = NextAccount(transaction);
+  if (const auto last = transaction.Read(kLastIssue);
+      last && *last != IssueText(server, next) && HasGuard(ContinuityGuard::kAccountIdFloor)) {
+    const std::uint64_t left = kLastRegisteredAccount - std::min(next, kLastRegisteredAccount);
+    const std::uint64_t gap = kMinGap + randombytes_uniform(9 * kMinGap);
+    ContinueAccountsAbove(transaction, next + std::min(gap, left / kMinGap));
+  }
 }
 
 Status RecordOwners(Vault& vault, const std::vector<User>& users) {
@@ -85,6 +105,10 @@ void ContinueAccountsAbove(Vault::Transaction& transaction, std::uint64_t accoun
 }
 
 UserAccount OpenAccount(Vault::Transaction& transaction, std::string label) {
+  const std::uint64_t server = transaction.Server();
+  if (server != 0) {
+    SkipDoubtfulAccounts(transaction, server);
+  }
   SkipLostAccounts(transaction);
   UserAccount account{
       .id = NextAccount(transaction), .label = std::move(label), .opened_ms = transaction.NowMs()};
@@ -92,6 +116,9 @@ UserAccount OpenAccount(Vault::Transaction& transaction, std::string label) {
     ++account.id;
   }
   ContinueAccountsAbove(transaction, account.id);
+  if (server != 0) {
+    transaction.Write(kLastIssue, IssueText(server, account.id + 1));
+  }
   Announce(transaction, AccountChangeName(account.id, account.opened_ms), account.id);
   return account;
 }

@@ -101,6 +101,14 @@ std::uint64_t Vault::Transaction::Timeline() {
   return timeline.value_or(0);
 }
 
+std::uint64_t Vault::Transaction::Server() {
+  const auto server = status_.ok() ? vault_.store_.Server() : 0;
+  if (!server) {
+    status_ = server.error();
+  }
+  return server.value_or(0);
+}
+
 void Vault::Transaction::Replace(const std::string& name, std::string text) {
   static_cast<void>(Read(name));
   Write(name, std::move(text));

@@ -56,6 +56,7 @@ class Vault {
     void Delete(const std::string& name) { writes_[name] = std::nullopt; }
     // Returns RecordStore::Timeline, or 0 if status() reports an error.
     [[nodiscard]] std::uint64_t Timeline();
+    [[nodiscard]] std::uint64_t Server();
     // Deletes a record that List has returned, without reading it again.
     void DeleteListed(const std::string& name, std::uint64_t version);
     // Adds a line to the audit log; `members` are JSON members.

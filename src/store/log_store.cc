@@ -232,6 +232,11 @@ Result<std::uint64_t> LogStore::Timeline() {
   return response.timeline;
 }
 
+Result<std::uint64_t> LogStore::Server() {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Call({}));
+  return response.server;
+}
+
 std::chrono::milliseconds LogStore::PollInterval() const { return std::chrono::milliseconds(100); }
 
 Status LogStore::Commit(std::span<const RecordWrite> writes) {

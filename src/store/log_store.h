@@ -52,6 +52,7 @@ class LogStore final : public RecordStore {
   [[nodiscard]] Result<bool> WasAt(const StorePoint& point) override;
   [[nodiscard]] Result<bool> HasForgotten(std::uint64_t version) override;
   [[nodiscard]] Result<std::uint64_t> Timeline() override;
+  [[nodiscard]] Result<std::uint64_t> Server() override;
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override;
   [[nodiscard]] Status Commit(std::span<const RecordWrite> writes) override;
 

@@ -63,6 +63,7 @@ void RecordHandler::Serve(std::string_view sealed, std::shared_ptr<HttpResponder
 
 void RecordHandler::Respond(const Call& call, RecordResponse response) const {
   response.ticket = Ticket();
+  response.server = first_ticket_;
   call.responder->Send({.body = SealRecordResponse(deps_.secret, call.request, response),
                         .content_type = "application/octet-stream"});
 }

@@ -25,7 +25,7 @@ void VisitRecordFields(Message& message, const Visit& visit) {
          message.start, message.count, message.name, message.bytes);
   } else {
     each(message.kind, message.outcome, message.was_at, message.has_forgotten, message.ticket,
-         message.timeline, message.last, message.next, message.records);
+         message.timeline, message.server, message.last, message.next, message.records);
   }
 }
 

@@ -55,6 +55,7 @@ struct RecordResponse {
   bool has_forgotten = false;
   std::uint64_t ticket = 0;
   std::uint64_t timeline = 0;
+  std::uint64_t server = 0;
   StorePoint last = {};
   // For a list, the version of the last record examined, or 0 at the end. For a commit, how many
   // bytes of the batch the node has.

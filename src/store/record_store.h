@@ -67,6 +67,8 @@ class RecordStore {
   // Changes whenever the log that holds the store may have lost commits. 0: it never has, or the
   // store is not in a log.
   [[nodiscard]] virtual Result<std::uint64_t> Timeline() { return 0; }
+  // A random id of the node process that serves a log, or 0. A log that goes back gets another one.
+  [[nodiscard]] virtual Result<std::uint64_t> Server() { return 0; }
   // How often a service may look for the commits of other processes.
   [[nodiscard]] virtual std::chrono::milliseconds PollInterval() const {
     return std::chrono::milliseconds(20);

@@ -54,6 +54,7 @@ TEST(MapChanges, AMigrationKeepsItsClustersInTheMapUntilItIsSettled) {
   PartitionMap map{.clusters = {Cluster("A"), Cluster("B", "8090")},
                    .symbols = {Symbol("BTCUSDT", 1, "A")}};
   ASSERT_TRUE(BeginMigration(map, "BTCUSDT", "B").ok());
+  ASSERT_TRUE(SetOwner(map, "BTCUSDT", "A", 0).ok());  // no log has begun it, so it goes on
   EXPECT_FALSE(RemoveCluster(map, "B").ok());
   EXPECT_FALSE(SetOwner(map, "BTCUSDT", "C", 4).ok());
   ASSERT_TRUE(SetOwner(map, "BTCUSDT", "A", 4).ok());
