@@ -66,8 +66,8 @@ void ClusterSites::Restore(bool to_earlier_time) {
   Reseed(static_cast<std::size_t>(Sim().Between(first, end)), TimelineCause::kRestore);
 }
 
-void ClusterSites::RollDiskBack() {
-  const DiskSnapshot snapshot = AnyOf(snapshots_);
+void ClusterSites::RollDiskBack(bool to_last_snapshot) {
+  const DiskSnapshot snapshot = to_last_snapshot ? snapshots_.back() : AnyOf(snapshots_);
   std::erase_if(snapshots_, [&](const auto& later) { return later.entries > snapshot.entries; });
   host().ReplaceDisk(snapshot.files);
   EntryLog kept = state().log;

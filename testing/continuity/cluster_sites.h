@@ -36,7 +36,7 @@ class ClusterSites {
   // These three leave the host stopped.
   void Promote(bool old_site_trades_on);
   void Restore(bool to_earlier_time);
-  void RollDiskBack();
+  void RollDiskBack(bool to_last_snapshot);
 
   void FenceOldSite();
   void RenewSecondSite() { state().copy = state().log; }

@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <deque>
 #include <functional>
@@ -27,10 +28,45 @@ namespace {
 // The worst that happens in a run.
 enum class Severity : std::uint8_t { kHostLoss, kSiteLoss, kRollback };
 
+// Arranges the first loss of a run so that it meets something which chance would rarely bring about.
+enum class Focus : std::uint8_t {
+  kNone,
+  kMigration,
+  kRevocation,
+  kQueuedAction,
+  kSilence,
+  kNoWitness
+};
+
+struct Plan {
+  Severity severity;
+  Focus focus = Focus::kNone;
+  bool waits_for_copies = true;
+};
+
+constexpr std::array<Plan, kPlanCount> kPlans = {{
+    {Severity::kHostLoss},
+    {Severity::kSiteLoss, Focus::kMigration},
+    {Severity::kSiteLoss, Focus::kRevocation},
+    {Severity::kSiteLoss, Focus::kQueuedAction},
+    {Severity::kSiteLoss},
+    {Severity::kSiteLoss},
+    {Severity::kSiteLoss},
+    {Severity::kRollback, Focus::kNoWitness},
+    {Severity::kRollback, Focus::kNoWitness, false},
+    {Severity::kRollback, Focus::kSilence, false},
+    {Severity::kRollback, Focus::kMigration},
+    {Severity::kRollback, Focus::kMigration, false},
+    {Severity::kRollback, Focus::kRevocation},
+    {Severity::kRollback, Focus::kNone, false},
+    {Severity::kRollback},
+    {Severity::kRollback},
+}};
+
 class ContinuityRun {
  public:
-  ContinuityRun(RunReport& report, Severity severity)
-      : severity_(severity), world_(report, severity != Severity::kRollback || Sim().OneIn(2)) {}
+  ContinuityRun(RunReport& report, const Plan& plan)
+      : severity_(plan.severity), focus_(plan.focus), world_(report, plan.waits_for_copies) {}
 
   void Run() {
     Net().SetTap(std::bind_front(&ResponseChecker::OnResponse, &checker_));
@@ -121,14 +157,17 @@ class ContinuityRun {
     Net().SetFaultRate(Sim().OneIn(2) ? 0 : Sim().Between(50, 400));
     SleepMs(Sim().Between(200, 800));
     for (std::int64_t left = Sim().OneIn(2) ? 1 : Sim().Between(2, 3); left > 0; --left) {
-      ClusterSites& cluster = world_.clusters[Sim().OneIn(2) ? 0 : Sim().OneIn(4) ? 2 : 1];
+      const bool hits_home =
+          (focus_ != Focus::kNone && focus_ != Focus::kMigration) || Sim().OneIn(2);
+      ClusterSites& cluster = world_.clusters[hits_home ? 0 : Sim().OneIn(4) ? 2 : 1];
       cluster.SnapshotDisk();
       AddCustomer();
-      while (Sim().OneIn(2)) {
+      while (focus_ == Focus::kNone && Sim().OneIn(2)) {
         const std::vector<Host*> hosts = world_.Hosts();
         Disturb(*AnyOf(hosts));
       }
-      LoseEntries(cluster);
+      focus_ == Focus::kNoWitness ? RollBackUnseen() : LoseEntries(cluster);
+      focus_ = Focus::kNone;
       SleepMs(Sim().Between(100, 1'000));
       RepairCarelessly(cluster);
     }
@@ -155,8 +194,19 @@ class ContinuityRun {
     const std::string second_site = cluster.state().second_site;
     const bool is_waived = goes_behind && Sim().OneIn(6);
     world_.went_behind_offsite |= goes_behind || !cluster.state().waits_for_copy;
-    if (is_waived || (!goes_behind && !Sim().OneIn(3))) {
+    if (focus_ == Focus::kQueuedAction) {
+      Net().Cut("b1");
+      desk_.CancelEverywhere();
+      Net().Heal("b1");
+    } else if (focus_ == Focus::kMigration) {
+      desk_.Migrate("AAAUSDT", "B");
+      SleepMs(Sim().Between(0, 400));
+    }
+    if (is_waived || (!goes_behind && (focus_ != Focus::kNone || !Sim().OneIn(3)))) {
       Net().Cut(host, second_site);
+    }
+    if (focus_ == Focus::kRevocation) {
+      Customer(customers_.front()).RevokeKey();
     }
     SleepMs(Sim().Between(0, 400));
     if (is_waived) {
@@ -165,7 +215,8 @@ class ContinuityRun {
     }
     SleepMs(Sim().Between(100, 800));
     Sim().Trace("LOSS of " + host);
-    const bool is_silent = goes_behind && !is_waived && Sim().OneIn(2);
+    const bool is_silent =
+        goes_behind && !is_waived && (focus_ == Focus::kSilence || Sim().OneIn(2));
     if (is_silent) {
       RollBack(cluster);
     } else if (goes_behind && !is_waived) {
@@ -185,7 +236,7 @@ class ContinuityRun {
       Net().Heal(host, second_site);
     }
     // A long outage outlasts the clusters' memory of requests.
-    Sim().Skip(Sim().OneIn(4) ? 300 * kNsPerSecond : 0);
+    Sim().Skip(focus_ == Focus::kQueuedAction || Sim().OneIn(4) ? 300 * kNsPerSecond : 0);
     checker_.OnLoss(cluster, is_silent);
     std::ranges::for_each(world_.Hosts(), &Host::Start);
     if (Sim().OneIn(2)) {
@@ -200,7 +251,24 @@ class ContinuityRun {
       std::ranges::for_each(world_.coordinators, &Host::Kill);
       std::ranges::for_each(world_.auth_services, &Host::Kill);
     }
-    cluster.RollDiskBack();
+    cluster.RollDiskBack(Sim().OneIn(2));
+  }
+
+  // The home cluster goes back a moment, with the Coordinators' store, and serves customers for a
+  // while before any witness runs.
+  void RollBackUnseen() {
+    world_.report.Count("silent rollback");
+    world_.went_behind_offsite = true;
+    world_.connector.Kill();
+    SleepMs(500);
+    world_.home().SnapshotDisk();
+    SleepMs(Sim().Between(100, 500));
+    std::ranges::for_each(world_.coordinators, &Host::Kill);
+    world_.home().RollDiskBack(true);
+    checker_.OnLoss(world_.home(), true);
+    world_.home().host().Start();
+    SleepMs(Sim().Between(500, 1'500));
+    std::ranges::for_each(world_.Hosts(), &Host::Start);
   }
 
   // Only the backup stores, the secrets and the play chain survive.
@@ -255,6 +323,7 @@ class ContinuityRun {
   }
 
   const Severity severity_;
+  Focus focus_;
   World world_;
   ResponseChecker checker_{world_};
   OperatorDesk desk_{world_};
@@ -269,10 +338,8 @@ RunReport RunOnce(std::uint64_t seed, bool is_traced) {
   RunReport report;
   Scheduler scheduler(seed, is_traced);
   HttpNetwork network;
-  const Severity severity = seed % 16 == 0  ? Severity::kHostLoss
-                            : seed % 2 == 0 ? Severity::kSiteLoss
-                                            : Severity::kRollback;
-  scheduler.Run([&] { ContinuityRun(report, severity).Run(); });
+
+  scheduler.Run([&] { ContinuityRun(report, kPlans[seed % kPlanCount]).Run(); });
   report.duration_ns = scheduler.now_ns();
   stdout = output;
   return report;

@@ -7,6 +7,9 @@
 
 namespace lockstep::continuity {
 
+// Seeds that differ by a multiple of this number have the same kind of faults.
+inline constexpr std::uint64_t kPlanCount = 16;
+
 // A traced run prints every response and every fault to stderr.
 [[nodiscard]] RunReport RunSeed(std::uint64_t seed, bool is_traced = false);
 

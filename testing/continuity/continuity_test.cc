@@ -1,6 +1,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <cstdlib>
@@ -24,7 +25,7 @@ TEST(Continuity, RandomRuns) {
   const bool is_one = std::getenv("LOCKSTEP_SEED") != nullptr;
   const std::uint64_t first =
       NumberFromEnvironment("LOCKSTEP_SEED", NumberFromEnvironment("LOCKSTEP_FIRST_SEED", 1));
-  const std::uint64_t seeds = is_one ? 1 : NumberFromEnvironment("LOCKSTEP_SEEDS", 100);
+  const std::uint64_t seeds = is_one ? 1 : NumberFromEnvironment("LOCKSTEP_SEEDS", 48);
   std::map<std::string, std::uint64_t> runs_with;
   for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
     const RunReport report = RunSeed(seed, is_one);
@@ -64,7 +65,7 @@ TEST(Continuity, RandomRuns) {
                                   "unfinished reconciliation",
                                   "corrected transfer",
                                   "corrected payout"}) {
-    EXPECT_GE(runs_with[event], seeds / 100) << event;
+    EXPECT_GE(runs_with[event], std::min<std::uint64_t>(seeds / 48, 1 + seeds / 100)) << event;
   }
 }
 
@@ -79,7 +80,7 @@ TEST(Continuity, ASeedRepeatsItsRun) {
 struct Omission {
   const char* name;
   ContinuityGuard guard;
-  std::uint64_t first_seed;  // only shortens the search
+  std::uint64_t first_seed;  // selects the kind of faults, and shortens the search
 };
 
 [[maybe_unused]] void PrintTo(const Omission& omission, std::ostream* out) {
@@ -87,33 +88,34 @@ struct Omission {
 }
 
 constexpr auto kOmissions = std::to_array<Omission>({
-    {"HoldClaim", ContinuityGuard::kHoldClaim, 1},
-    {"HoldDeposit", ContinuityGuard::kHoldDeposit, 1},
-    {"HoldOpenTransfers", ContinuityGuard::kHoldOpenTransfers, 1},
+    {"HoldClaim", ContinuityGuard::kHoldClaim, 2},
+    {"HoldDeposit", ContinuityGuard::kHoldDeposit, 2},
+    {"HoldOpenTransfers", ContinuityGuard::kHoldOpenTransfers, 2},
     {"HoldTransferResult", ContinuityGuard::kHoldTransferResult, 1},
     {"HoldMigration", ContinuityGuard::kHoldMigration, 1},
-    {"HoldDepositAddress", ContinuityGuard::kHoldDepositAddress, 1},
-    {"HoldAdminPayment", ContinuityGuard::kHoldAdminPayment, 1},
-    {"TimelineCustody", ContinuityGuard::kTimelineCustody, 1},
-    {"TimelineIds", ContinuityGuard::kTimelineIds, 1},
-    {"TimelineMoney", ContinuityGuard::kTimelineMoney, 1},
-    {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 1},
-    {"PointCheck", ContinuityGuard::kPointCheck, 1},
-    {"OffsiteFork", ContinuityGuard::kOffsiteFork, 1},
-    {"TransferHash", ContinuityGuard::kTransferHash, 1},
-    {"AdoptNewerMap", ContinuityGuard::kAdoptNewerMap, 1},
-    {"ActionOnce", ContinuityGuard::kActionOnce, 1},
-    {"RepeatFreezes", ContinuityGuard::kRepeatFreezes, 1},
-    {"AccountIdFloor", ContinuityGuard::kAccountIdFloor, 1},
-    {"KeepRevocations", ContinuityGuard::kKeepRevocations, 1},
+    {"HoldDepositAddress", ContinuityGuard::kHoldDepositAddress, 2},
+    {"HoldAdminPayment", ContinuityGuard::kHoldAdminPayment, 2},
+    {"TimelineCustody", ContinuityGuard::kTimelineCustody, 14},
+    {"TimelineIds", ContinuityGuard::kTimelineIds, 2},
+    {"TimelineMoney", ContinuityGuard::kTimelineMoney, 14},
+    {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 14},
+    {"PointCheck", ContinuityGuard::kPointCheck, 9},
+    {"OffsiteFork", ContinuityGuard::kOffsiteFork, 7},
+    {"TransferHash", ContinuityGuard::kTransferHash, 8},
+    {"AdoptNewerMap", ContinuityGuard::kAdoptNewerMap, 2},
+    {"ActionOnce", ContinuityGuard::kActionOnce, 3},
+    {"RepeatFreezes", ContinuityGuard::kRepeatFreezes, 14},
+    {"AccountIdFloor", ContinuityGuard::kAccountIdFloor, 2},
+    {"KeepRevocations", ContinuityGuard::kKeepRevocations, 2},
 });
 
 class ContinuityWithout : public testing::TestWithParam<Omission> {};
 
 TEST_P(ContinuityWithout, BreaksAnInvariant) {
   const Omission& omission = GetParam();
-  const std::uint64_t end = omission.first_seed + NumberFromEnvironment("LOCKSTEP_SEEDS", 2'000);
-  for (std::uint64_t seed = omission.first_seed; seed < end; ++seed) {
+  const std::uint64_t end =
+      omission.first_seed + kPlanCount * NumberFromEnvironment("LOCKSTEP_SEEDS", 500);
+  for (std::uint64_t seed = omission.first_seed; seed < end; seed += kPlanCount) {
     omitted_continuity_guard = omission.guard;
     const std::string violation = RunSeed(seed).violation;
     omitted_continuity_guard = ContinuityGuard::kNone;

@@ -21,6 +21,7 @@ class Customer {
   Reply Join();
   // Does one random thing, which may fail.
   void Act();
+  void RevokeKey();
   // Insists on joining, trading, transferring and withdrawing.
   void UseEverything();
 
@@ -33,7 +34,7 @@ class Customer {
   Reply Transfer(const std::string& from, const std::string& to, std::int64_t coins);
   Reply Withdraw(std::int64_t coins);
   void Trade();
-  void RevokeKey();
+
   Reply Counted(const std::string& event, Reply reply);
 
   World& world_;

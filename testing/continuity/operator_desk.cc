@@ -126,19 +126,27 @@ void OperatorDesk::Freeze() {
   }
 }
 
+void OperatorDesk::Migrate(const std::string& symbol, const std::string& to) {
+  PlaceOrder("edge", kOperatorKey, symbol, true, 50);  // so that funds migrate too
+  AskCoordinator(HttpMethod::kPost,
+                 fmt::format("/coordinator/v1/move?symbol={}&to={}", symbol, to));
+}
+
+void OperatorDesk::CancelEverywhere() {
+  AskCoordinator(HttpMethod::kDelete, "/admin/v1/account/orders?accountId=1");
+}
+
 void OperatorDesk::Act() {
   ClusterSites& spot = world_.clusters[Sim().OneIn(2) ? 0 : 1];
   const std::int64_t choice = Sim().Between(0, 9);
   if (choice < 4) {
-    AskCoordinator(HttpMethod::kPost,
-                   fmt::format("/coordinator/v1/move?symbol={}&to={}",
-                               Sim().OneIn(2) ? "AAAUSDT" : "BBBUSDT", spot.name()));
+    Migrate(Sim().OneIn(2) ? "AAAUSDT" : "BBBUSDT", spot.name());
   } else if (choice < 6 && world_.told.adjustments.size() < 10) {
     Adjust(spot.name(), Sim().OneIn(2) ? 7 : -3);
   } else if (choice == 6 && world_.told.freezes.empty()) {
     Freeze();
   } else if (choice == 7) {
-    AskCoordinator(HttpMethod::kDelete, "/admin/v1/account/orders?accountId=1&all=true");
+    CancelEverywhere();
   } else if (const std::string symbol = fmt::format("NEW{}USDT", symbols_);
              choice == 8 && symbols_ < 6 && List(symbol, spot).ok()) {
     // A node that trades the symbol has it in its map.

@@ -20,6 +20,8 @@ class OperatorDesk {
   void OpenExchange();
   // One random act of a normal day, which may fail.
   void Act();
+  void Migrate(const std::string& symbol, const std::string& to);
+  void CancelEverywhere();
   // Posts prices, and skips the seconds until the contract accepts orders.
   void StartIndex();
 

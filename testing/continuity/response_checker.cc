@@ -91,9 +91,10 @@ void ResponseChecker::CheckRefusals(ClusterSites& cluster, std::string_view path
       fmt::format("5: {} serves {} before it is reconciled", cluster.name(), path));
   const SiteState& site = cluster.state();
   world_.report.Require(
-      !site.waits_for_copy || site.is_waived || !cluster.HasForked() || !loss.is_unheard ||
-          !(path.ends_with("/claim") || path.ends_with("/transfers/in") ||
-            path == "/admin/v1/withdrawal"),
+      !site.waits_for_copy || site.is_waived || !cluster.HasForked() ||
+          !(loss.is_unheard || loss.stops_withdrawals) ||
+          !(path.ends_with("/deposit") || path.ends_with("/claim") ||
+            path.ends_with("/transfers/in") || path == "/admin/v1/withdrawal"),
       fmt::format("5: {} serves {}, but its second site knows of a loss", cluster.name(), path));
 }
 
