@@ -22,7 +22,9 @@ std::uint32_t WriteListedAccount(EngineParts& parts, AccountSlot slot, bool only
       ++rows;
     }
   };
-  if (!account.IsActive()) {
+  // An insurance fund's account is always disabled, which is no freeze.
+  if (!account.IsActive() &&
+      !(parts.perpetuals.is_open() && parts.perpetuals.state().IsFundAccount(slot))) {
     begin();
   }
   if (only_disabled) {

@@ -35,6 +35,7 @@ def test_the_weakest_account_comes_first_even_from_a_later_page(market):
         admin.signed("POST", "/admin/v1/account", accountId=3_000 + number)
     trader = new_trader(market.exchange.address, admin)
     assert admin.signed("GET", "/admin/v1/risk")["accounts"] == []
+    assert admin.signed("GET", "/admin/v1/accounts", disabled="true")["accounts"] == [], "an insurance fund is not a frozen account"
     trader.signed("POST", "/fapi/v1/marginType", symbol="BTCUSDT", marginType="ISOLATED")
     market.quote("SELL", 60_000)
     trader.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="BUY", type="MARKET", quantity=1)
