@@ -13,6 +13,7 @@
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/rules.h"
+#include "protocol/text/migration_state.h"
 #include "reconciliation/comparison.h"
 
 namespace lockstep {
@@ -34,9 +35,12 @@ bool AwaitsComparison(const ClusterFacts& facts) {
 
 }  // namespace
 
-ClusterWitness::ClusterWitness(IoThread& loop, OperatorCalls& calls) : loop_(loop), calls_(calls) {}
+ClusterWitness::ClusterWitness(IoThread& loop, OperatorCalls& calls) : loop_(loop), calls_(calls) {
+  loop_.Every(kWitnessInterval, [this] { CheckNextMigration(); });
+}
 
 void ClusterWitness::Follow(const PartitionMap& map) {
+  map_ = map;
   clusters_.clear();
   for (const PartitionCluster& cluster : map.clusters) {
     clusters_.insert(cluster.name);
@@ -46,8 +50,8 @@ void ClusterWitness::Follow(const PartitionMap& map) {
   }
 }
 
-void ClusterWitness::OnConflict(const std::string& source) {
-  if (const auto known = latest_.find(source); known != latest_.end()) {
+void ClusterWitness::OnConflict(const std::string& cluster) {
+  if (const auto known = latest_.find(cluster); known != latest_.end()) {
     BeginTimeline(*known->second);
   }
 }
@@ -84,6 +88,57 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
     Compare();
   } else if (has_lost) {
     BeginTimeline(facts);
+  }
+}
+
+void ClusterWitness::CheckNextMigration() {
+  for (std::size_t left = map_.migrations.size(); left > 0 && !is_checking_; --left) {
+    const ListedMigration& migration = map_.migrations[next_migration_++ % map_.migrations.size()];
+    if (checked_[migration.symbol] == migration.number ||
+        migration.phase != MigrationPhase::kSettled || !latest_.contains(migration.from) ||
+        !latest_.contains(migration.to)) {
+      continue;
+    }
+    const PlacedSymbol* const symbol = map_.FindSymbol(migration.symbol);
+    if (symbol == nullptr) {
+      continue;
+    }
+    const auto read = [this, id = std::uint64_t{symbol->id}](const std::string& cluster,
+                                                             const OperatorCalls::Text& done) {
+      calls_.Send(cluster, HttpMethod::kGet, "/admin/v1/moves",
+                  RestParameters().Add("symbolId", id), done,
+                  [this](const std::string&) { is_checking_ = false; });
+    };
+    is_checking_ = true;
+    read(migration.from, [this, migration, read](const std::string& source) {
+      read(migration.to, [this, migration, source](const std::string& target) {
+        OnMigrationStates(migration, source, target);
+      });
+    });
+  }
+}
+
+void ClusterWitness::OnMigrationStates(const ListedMigration& migration,
+                                       const std::string& source_json,
+                                       const std::string& target_json) {
+  is_checking_ = false;
+  const auto source = ParseMigrationState(source_json);
+  const auto target = ParseMigrationState(target_json);
+  if (!source || !target) {
+    return;
+  }
+  const bool has_arrived = target->number == migration.number && target->role == "OPEN";
+  const bool has_left = source->number == migration.number && source->role == "AWAY" &&
+                        source->cluster == migration.to;
+  if (has_arrived && migration.from != migration.to && source->number <= migration.number &&
+      (source->role == "OPEN" || source->role == "LEAVING" || source->role == "FROZEN")) {
+    OnConflict(migration.from);
+  } else if (has_left && (target->number < migration.number ||
+                          (target->number == migration.number && target->role == "COMING"))) {
+    OnConflict(migration.to);
+  } else {
+    checked_[migration.symbol] = migration.number;
+    CheckNextMigration();
   }
 }
 

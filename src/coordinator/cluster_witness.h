@@ -1,7 +1,7 @@
 // Watches the clusters for lost log entries (docs/timelines.md).
 //
 // It polls each leader's timeline; OperatorCalls adds the last point to that request. A cluster
-// that lacks a transfer of which a peer knows begins a timeline. A cluster on a new timeline is
+// that lacks a transfer or migration that a peer knows begins a timeline. A cluster on a new timeline is
 // compared with all others: if nothing differs, its transfers go on; otherwise it is held, with
 // closed markets, until an operator reconciles it. Any number of Coordinators may do this at once.
 // Threads: the loop thread.
@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <set>
@@ -31,14 +32,19 @@ class ClusterWitness {
   ClusterWitness(IoThread& loop, OperatorCalls& calls);
 
   void Follow(const PartitionMap& map);
-  // A target knows one of this cluster's transfer numbers with other contents.
-  void OnConflict(const std::string& source);
+  // A peer's log contradicts this cluster's, which has therefore gone back.
+  void OnConflict(const std::string& cluster);
 
   [[nodiscard]] const Latest& latest() const { return latest_; }
 
  private:
   void Poll(const std::string& cluster);
   void OnFacts(const ClusterFacts& facts, const Latest& earlier);
+  // Compares the two logs of each finished migration once. No point shows its loss if the
+  // Coordinator has gone back together with a cluster.
+  void CheckNextMigration();
+  void OnMigrationStates(const ListedMigration& migration, const std::string& source_json,
+                         const std::string& target_json);
   void Compare();
   // Reads all pages of compared_[index] and of the clusters after it.
   void ReadPages(std::size_t index);
@@ -50,6 +56,10 @@ class ClusterWitness {
   OperatorCalls& calls_;
   std::set<std::string> clusters_;
   std::set<std::string> polled_;  // the clusters with a poll in flight or scheduled
+  PartitionMap map_;
+  std::map<std::string, std::uint64_t> checked_;  // by symbol: the number of a migration
+  std::size_t next_migration_ = 0;
+  bool is_checking_ = false;
   Latest latest_;
   std::vector<ClusterFacts> compared_;
   bool is_comparing_ = false;
