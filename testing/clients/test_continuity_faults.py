@@ -1,7 +1,10 @@
 """The whole exchange keeps its invariants while any part is killed, cut off, emptied, rolled back, restored or promoted (continuity/README.md)."""
 
+import contextlib
 import os
 import shutil
+import traceback
+from concurrent.futures import ProcessPoolExecutor
 from decimal import Decimal
 
 import pytest
@@ -13,20 +16,31 @@ from continuity.run import Run
 
 FIRST_SEED = int(os.environ.get("LOCKSTEP_SEED", "4"))
 SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get("LOCKSTEP_CONTINUITY_RUNS", "1")))
+JOBS = int(os.environ.get("LOCKSTEP_CONTINUITY_JOBS", "1"))
+
+
+def play(directory, founders, seed):
+    with open(directory / "run.log", "w", buffering=1) as log, contextlib.redirect_stdout(log):
+        run = Run(directory, founders, seed)
+        try:
+            found = violations(run.history, run.play())
+        except Exception:
+            found = [traceback.format_exc()]
+    assert not found, "\n".join([f"LOCKSTEP_SEED={seed}: {run.plan}; the logs are in {directory}", *found])
+    shutil.rmtree(directory)
 
 
 @pytest.fixture(scope="module")
-def founders(tmp_path_factory):
-    return Founders(tmp_path_factory.mktemp("founders"))
+def runs(tmp_path_factory):
+    founders = Founders(tmp_path_factory.mktemp("founders"))
+    pool = ProcessPoolExecutor(JOBS)
+    yield {seed: pool.submit(play, tmp_path_factory.mktemp(f"seed{seed}-"), founders, seed) for seed in SEEDS}
+    pool.shutdown(cancel_futures=True)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_faults_break_no_invariant(founders, tmp_path, seed):
-    run = Run(tmp_path, founders, seed)
-    print(f"LOCKSTEP_SEED={seed}: {run.plan}; the logs are in {tmp_path}")
-    found = violations(run.history, run.play())
-    assert not found, "\n".join(found)
-    shutil.rmtree(tmp_path)
+def test_faults_break_no_invariant(runs, seed):
+    runs[seed].result()
 
 
 def test_consecutive_seeds_cover_every_fault_of_every_part():
