@@ -39,7 +39,7 @@ Reply Signed(const std::string& host, HttpMethod method, std::string target,
 Reply AskAuth(HttpMethod method, const std::string& target, const std::string& json,
               const std::string& token = {});
 
-// Every order has the price 1 and no fee, so a trade changes nobody's worth. Symbols that end in
+// Every order has the price 1 and no fee, so a trade changes no account's worth. Symbols that end in
 // ".P" are contracts.
 Reply PlaceOrder(const std::string& host, const Credentials& key, std::string_view symbol,
                  bool is_buy, std::int64_t coins);

@@ -136,7 +136,7 @@ class ContinuityRun {
     }));
   }
 
-  // Another member takes over the log, and one instance of each service is gone for good.
+  // Another member takes over the log, and one instance of each service is lost permanently.
   void LoseHost() {
     SleepMs(Sim().Between(300, 1'500));
     world_.report.Count("lost host");

@@ -287,7 +287,7 @@ class Leader final : public HttpHandler {
   Leadership leadership_;
   ClusterMembership membership_{leadership_, {}, 0};
   PartitionView view_{site_.cluster};
-  EventRing events_{2 * kRingBytes, 0, std::abort};
+  EventRing events_{8 * kRingBytes, 0, std::abort};
   IngressRing commands_{kRingBytes};
   IngressRing queries_{kRingBytes};
   MatchingEngine engine_{SmallPools(), events_};

@@ -30,9 +30,9 @@ void ResponseChecker::OnLoss(ClusterSites& cluster, bool is_silent) {
   losses_[cluster.host().name()] = {.wall_ns = Sim().wall_ns(),
                                     .position = std::ssize(cluster.state().log),
                                     .is_unheard = is_silent,
-                                    .stops_transfers = !is_silent,
-                                    .stops_withdrawals = !is_silent,
-                                    .stops_orders = !is_silent && cluster.state().closes_markets};
+                                    .stops_transfers = true,
+                                    .stops_withdrawals = true,
+                                    .stops_orders = cluster.state().closes_markets};
 }
 
 void ResponseChecker::OnResponse(const std::string& server, const HttpCall& call,
@@ -67,7 +67,8 @@ void ResponseChecker::FollowLoss(ClusterSites& cluster, std::string_view path,
     if (seen && seen->position > loss.position && seen->time_ns < loss.wall_ns &&
         seen->time_ns > cluster.state().log[static_cast<std::size_t>(loss.position) - 1]->time_ns) {
       world_.report.Count("witnessed rollback");
-      OnLoss(cluster, false);
+      loss.is_unheard = false;
+      loss.wall_ns = Sim().wall_ns();
     }
   }
   if (path == "/admin/v1/timeline") {
@@ -86,13 +87,12 @@ void ResponseChecker::CheckRefusals(ClusterSites& cluster, std::string_view path
   }
 
   world_.report.Require(
-      !(loss.stops_transfers && path == "/sapi/v1/asset/transfer") &&
-          !(loss.stops_withdrawals && path.ends_with("/withdraw/apply")),
+      loss.is_unheard || !((loss.stops_transfers && path == "/sapi/v1/asset/transfer") ||
+                           (loss.stops_withdrawals && path.ends_with("/withdraw/apply"))),
       fmt::format("5: {} serves {} before it is reconciled", cluster.name(), path));
   const SiteState& site = cluster.state();
   world_.report.Require(
-      !site.waits_for_copy || site.is_waived || !cluster.HasForked() ||
-          !(loss.is_unheard || loss.stops_withdrawals) ||
+      !site.waits_for_copy || site.is_waived || !cluster.HasForked() || !loss.stops_withdrawals ||
           !(path.ends_with("/deposit") || path.ends_with("/claim") ||
             path.ends_with("/transfers/in") || path == "/admin/v1/withdrawal"),
       fmt::format("5: {} serves {}, but its second site knows of a loss", cluster.name(), path));
@@ -119,7 +119,12 @@ void ResponseChecker::CheckIds(ClusterSites& cluster, std::string_view path, con
     world_.report.Count("migration");
 
   } else if (loss.is_unheard) {
-    return;  // the cluster cannot know which ids it has used
+    // The cluster cannot know which ids it has used, and a symbol that leaves takes its ids along.
+    if (SentParameter(call, "step") == "EXPORT_SYMBOL") {
+      const std::string suffix =
+          " of " + world_.told.listings.at(std::stoul(SentParameter(call, "symbolId")) - 1).symbol;
+      std::erase_if(meanings_, [&](const auto& one) { return one.first.ends_with(suffix); });
+    }
   } else if (path.ends_with("/withdraw/apply")) {
     Define("withdrawal " + MemberOf(response, "id"), {call.target, nullptr});
   } else if (path.ends_with("/order") && response.contains("orderId")) {
