@@ -40,8 +40,7 @@ QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
 }  // namespace
 
 ActionDriver::ActionDriver(IoThread& loop, const Clock& clock, RecordStore& store,
-                           const MapKeeper& keeper, OperatorCalls& calls,
-                           const ClusterWitness& witness)
+                           const MapKeeper& keeper, OperatorCalls& calls, ClusterWitness& witness)
     : loop_(loop),
       clock_(clock),
       keeper_(keeper),
@@ -124,6 +123,7 @@ void ActionDriver::OnDue(const std::vector<ActionQueue::Due>& list) {
     }
   }
   oldest_pending_ms_ = oldest_ms;
+  witness_.OnQueue(list);
 }
 
 void ActionDriver::Serve(const ActionQueue::Due& due,

@@ -41,7 +41,7 @@ class ActionDriver {
   using OnList = std::function<void(const Result<std::vector<QueuedAction>>&)>;
 
   ActionDriver(IoThread& loop, const Clock& clock, RecordStore& store, const MapKeeper& keeper,
-               OperatorCalls& calls, const ClusterWitness& witness);
+               OperatorCalls& calls, ClusterWitness& witness);
   void Stop();
 
   void Follow(const PartitionMap& map);
@@ -79,7 +79,7 @@ class ActionDriver {
   const Clock& clock_;
   const MapKeeper& keeper_;
   OperatorCalls& calls_;
-  const ClusterWitness& witness_;
+  ClusterWitness& witness_;
   ActionQueue queue_;
   ActionQueue::Members members_;
   std::size_t polls_in_flight_ = 0;

@@ -192,11 +192,20 @@ void ClusterWitness::Judge() {
     } else if (comparison.differing.contains(facts.name)) {
       SendStep(facts.name, step.Add("step", "HOLD").Add("closeMarkets", "true"),
                "differs from its peers, and is held until `lockstep admin reconcile --apply`");
-    } else if (has_all) {
+    } else if (has_all && HasAllActions(facts.name)) {
       SendStep(facts.name, step.Add("step", "PROCEED"),
                "is on a new timeline, but agrees with its peers: its transfers go on");
     }
   }
+}
+
+// A queue that has gone back has a peer's freezes again once it knows that peer's mark.
+bool ClusterWitness::HasAllActions(const std::string& cluster) const {
+  return std::ranges::all_of(compared_, [&](const ClusterFacts& facts) {
+    const auto due = std::ranges::find(queue_, facts.name, &ActionQueue::Due::cluster);
+    return due != queue_.end() && due->expected.timeline == facts.state.id &&
+           due->expected.mark >= facts.state.last_action && (facts.name != cluster || !due->action);
+  });
 }
 
 void ClusterWitness::BeginTimeline(const ClusterFacts& facts) {

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "client/rest/rest_request.h"
+#include "coordinator/action_queue.h"
 #include "coordinator/operator_calls.h"
 #include "net/io_thread.h"
 #include "reconciliation/cluster_facts.h"
@@ -34,6 +35,8 @@ class ClusterWitness {
   void Follow(const PartitionMap& map);
   // A peer's log contradicts this cluster's, which has therefore gone back.
   void OnConflict(const std::string& cluster);
+  // Call with each reading of the action queue. Transfers go on only after the lost freezes.
+  void OnQueue(const std::vector<ActionQueue::Due>& queue) { queue_ = queue; }
 
   [[nodiscard]] const Latest& latest() const { return latest_; }
 
@@ -49,6 +52,7 @@ class ClusterWitness {
   // Reads all pages of compared_[index] and of the clusters after it.
   void ReadPages(std::size_t index);
   void Judge();
+  [[nodiscard]] bool HasAllActions(const std::string& cluster) const;
   void BeginTimeline(const ClusterFacts& facts);
   void SendStep(const std::string& cluster, const RestParameters& step, const std::string& news);
 
@@ -60,6 +64,7 @@ class ClusterWitness {
   std::map<std::string, std::uint64_t> checked_;  // by symbol: the number of a migration
   std::size_t next_migration_ = 0;
   bool is_checking_ = false;
+  std::vector<ActionQueue::Due> queue_;
   Latest latest_;
   std::vector<ClusterFacts> compared_;
   bool is_comparing_ = false;

@@ -77,7 +77,8 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
     venue.back_up("A0")
     venue.run("account disable 8")
     venue.restore("A0")
-    wait_until(lambda: venue.is_frozen(8))
+    wait_until(lambda: (state := venue.ask("A", "GET", "timeline"))["timeline"] and not state["moneyWaits"])
+    assert venue.is_frozen(8)
     venue.transfer(30)
     assert venue.trades() and "Nothing differs" in venue.run("reconcile").stdout
 
