@@ -11,8 +11,8 @@
 
 #include "auth/feed/key_change.h"
 #include "auth_service/user_changes.h"
-#include "base/continuity_guards.h"
 #include "protocol/registered_accounts.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "store/record_store.h"
 
 namespace lockstep {

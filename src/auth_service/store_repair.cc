@@ -17,11 +17,11 @@
 #include "auth_service/user_records.h"
 #include "auth_service/user_roles.h"
 #include "base/assert.h"
-#include "base/continuity_guards.h"
 #include "base/hex.h"
 #include "base/logging.h"
 #include "base/time_units.h"
 #include "net/address_list.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {

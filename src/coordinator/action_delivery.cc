@@ -4,7 +4,6 @@
 #include <string>
 #include <string_view>
 
-#include "base/continuity_guards.h"
 #include "client/rest/rest_request.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/api/api_error.h"
@@ -13,6 +12,7 @@
 #include "protocol/permissions.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "reconciliation/cluster_facts.h"
 
 namespace lockstep {

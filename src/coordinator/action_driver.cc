@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/continuity_guards.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
@@ -17,6 +16,7 @@
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/text/account_list.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "relay/cluster_calls.h"
 
 namespace lockstep {

@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "base/continuity_guards.h"
 #include "base/strings.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {

@@ -22,7 +22,7 @@ std::uint32_t WriteListedAccount(EngineParts& parts, AccountSlot slot, bool only
       ++rows;
     }
   };
-  // An insurance fund's account is always disabled, which is no freeze.
+  // An insurance fund's account is always disabled, without being frozen.
   if (!account.IsActive() &&
       !(parts.perpetuals.is_open() && parts.perpetuals.state().IsFundAccount(slot))) {
     begin();

@@ -9,7 +9,7 @@
 #include <ostream>
 #include <string>
 
-#include "base/continuity_guards.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "testing/continuity/continuity_run.h"
 #include "testing/continuity/run_report.h"
 

@@ -8,12 +8,12 @@
 #include <utility>
 #include <vector>
 
-#include "base/continuity_guards.h"
 #include "base/logging.h"
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "coordinator/map/map_changes.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {

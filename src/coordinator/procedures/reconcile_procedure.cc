@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
-#include "base/continuity_guards.h"
 #include "client/rest/rest_request.h"
 #include "coordinator/procedures/account_pages.h"
 #include "net/http_request.h"
 #include "protocol/text/account_list.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "reconciliation/cluster_facts.h"
 #include "reconciliation/comparison.h"
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "base/continuity_guards.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
 #include "engine/losses/timeline_tables.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {

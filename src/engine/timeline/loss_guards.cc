@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "base/continuity_guards.h"
 #include "base/time_units.h"
 #include "engine/losses/timeline_tables.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {

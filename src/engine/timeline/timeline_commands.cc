@@ -4,7 +4,6 @@
 #include <optional>
 #include <string_view>
 
-#include "base/continuity_guards.h"
 #include "engine/commands/command_shape.h"
 #include "engine/events/custody_events.h"
 #include "engine/losses/timeline_tables.h"
@@ -12,6 +11,7 @@
 #include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/TradingStatus.h"
 #include "protocol/commands.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {

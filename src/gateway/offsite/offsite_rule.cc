@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <utility>
 
-#include "base/continuity_guards.h"
 #include "base/time_units.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 

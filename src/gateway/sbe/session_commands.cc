@@ -4,7 +4,6 @@
 #include <string_view>
 #include <utility>
 
-#include "base/continuity_guards.h"
 #include "base/time_units.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
@@ -22,6 +21,7 @@
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/text/order_limit_text.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {

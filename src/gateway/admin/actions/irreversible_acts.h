@@ -4,9 +4,9 @@
 
 #include <array>
 
-#include "base/continuity_guards.h"
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/ledger/offsite_replies.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 

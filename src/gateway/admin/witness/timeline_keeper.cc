@@ -4,10 +4,10 @@
 #include <array>
 
 #include "base/assert.h"
-#include "base/continuity_guards.h"
 #include "base/limits.h"
 #include "lockstep_sbe/TimelineStepKind.h"
 #include "protocol/rules.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 

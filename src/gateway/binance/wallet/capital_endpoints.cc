@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "base/continuity_guards.h"
 #include "base/time_units.h"
 #include "gateway/binance/wallet/wallet_requests.h"
 #include "gateway/ledger/payment_parameters.h"
@@ -14,6 +13,7 @@
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
+#include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {
