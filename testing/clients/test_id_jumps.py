@@ -1,4 +1,4 @@
-"""History, paging and algo ids keep working after a timeline has moved the ids."""
+"""History, paging and algo ids keep working after a timeline has moved the ids, or has lost a book."""
 
 import pytest
 from exchange import Exchange
@@ -30,3 +30,12 @@ def test_a_contracts_orders_and_trades_are_found_across_a_jump(market):
     assert [row["id"] for row in taker.call("GET", "/api/v3/historicalTrades", {"symbol": "BTCUSDT.P", "fromId": fills[0]}).json()] == fills
     stop = taker.signed("POST", "/fapi/v1/algoOrder", algoType="CONDITIONAL", symbol="BTCUSDT", side="SELL", type="STOP_MARKET", quantity="0.01", triggerPrice=50_000)
     assert taker.signed("DELETE", "/fapi/v1/algoOrder", algoId=stop["algoId"])["algoId"] == stop["algoId"]
+
+
+def test_the_orders_of_a_lost_book_expire(market):
+    admin, maker = (Rest(market.exchange.address, market.exchange.keys[name]) for name in ("admin", "maker"))
+    ids = [maker.signed("POST", "/api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT_MAKER", quantity=1, price=100)["orderId"] for _ in range(2)]
+    maker.signed("DELETE", "/api/v3/order", symbol="BTCUSDT", orderId=ids[0])
+    for step in ("HOLD", "DISOWN", "DISOWN", "DISOWN", "OWN", "RESUME"):
+        admin.signed("POST", "/admin/v1/timeline", step=step, symbolId=1, number=1, peer="B")
+    assert [order["status"] for order in maker.signed("GET", "/api/v3/allOrders", symbol="BTCUSDT")] == ["CANCELED", "EXPIRED"]

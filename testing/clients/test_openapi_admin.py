@@ -185,6 +185,7 @@ def walk_books(call):
     first = call("GET", "ledger", accountId=7, limit=1, **period)
     assert call("GET", "ledger", accountId=7, after=first["next"], **period)["rows"]
     assert call("GET", "trial-balance", **period)["rows"]
+    call("GET", "accounts", disabled=True, **{"from": 0})
     assert call("GET", "accounts")["accounts"][0]["balances"]
     # A standalone exchange belongs to no cluster.
     for operation, specified in call.operations.items():
