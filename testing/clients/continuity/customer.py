@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import itertools
 import json
+import threading
 import time
 from decimal import Decimal
 from typing import Any
@@ -15,6 +16,8 @@ from signed_api import TIMEOUT_S, Rejected, SignedApi, Unavailable
 
 WRONG_PASSWORD, NOT_LOGGED_IN = -9103, -9106
 SERIALS = itertools.count(1)
+# On a busy machine, parallel password checks outlast the edge's timeout, and their repeats keep the queue full.
+ONE_PASSWORD = threading.Lock()
 
 
 def marked(amount: int) -> Decimal:
@@ -44,8 +47,9 @@ class Customer:
         return SignedApi(f"http://{self.entrance}", *self.key).call(method, path, **parameters)
 
     def register(self) -> None:
-        began = time.monotonic()
-        self.account = self._ask_auth("POST", "user", name=self.name, password=PASSWORD)["accounts"][0]["accountId"]
+        with ONE_PASSWORD:
+            began = time.monotonic()
+            self.account = self._ask_auth("POST", "user", name=self.name, password=PASSWORD)["accounts"][0]["accountId"]
         self.history.record("registered", self.name, began, account=self.account)
 
     def log_in(self) -> int | None:
@@ -112,7 +116,9 @@ class Customer:
         return {order["clientOrderId"]: order["status"] for order in self.call("GET", f"{root}/{route}", symbol=pair, **page)}
 
     def _in_session(self, method: str, path: str, **fields: object) -> Any:
-        self._token = self._token or self._ask_auth("POST", "login", name=self.name, password=PASSWORD)["accessToken"]
+        if not self._token:
+            with ONE_PASSWORD:
+                self._token = self._token or self._ask_auth("POST", "login", name=self.name, password=PASSWORD)["accessToken"]
         try:
             return self._ask_auth(method, path, **fields)
         except Rejected as refusal:
