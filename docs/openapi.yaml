@@ -1782,7 +1782,7 @@ paths:
           schema: {$ref: '#/components/schemas/DecimalParameter'}
         - name: withdrawOrderId
           in: query
-          description: 'Up to 36 characters. A repeat returns the first withdrawal''s id.'
+          description: 'Up to 36 characters. A repeat returns the first withdrawal''s id, for at least 30 days.'
           schema: {type: string}
         - name: walletType
           in: query

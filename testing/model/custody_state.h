@@ -52,8 +52,7 @@ struct CustodyState {
 
   // Whether the payment's external id or client id is still recognised.
   [[nodiscard]] bool KnowsIdOf(const Payment& payment) const {
-    return !expired.contains(payment.id) || (payment.kind == sbe::PaymentKind::WITHDRAWAL &&
-                                             payment.state == sbe::PaymentState::CONFIRMED);
+    return !expired.contains(payment.id);
   }
 };
 

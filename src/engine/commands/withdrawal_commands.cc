@@ -239,10 +239,7 @@ RejectReason WithdrawalCommands::Finish(const Payment& withdrawal, std::uint64_t
   state_.custody->withdrawals.Erase({withdrawal.id});
   state_.custody->receipts.Put(OutcomeKey(withdrawal.id), {withdrawal.state, content});
   if (state_.rules() >= kRulesOfExpiringReceipts) {
-    // Only its client id keeps a paid withdrawal from being requested again.
-    const TableKey id_key = withdrawal.state == PaymentState::CONFIRMED
-                                ? TableKey()
-                                : PaymentIdKey(withdrawal.account, withdrawal.client_id.view());
+    const TableKey id_key = PaymentIdKey(withdrawal.account, withdrawal.client_id.view());
     state_.custody->LetExpire({.id_key = id_key, .withdrawal = withdrawal.id}, state_.clock.now_ns);
   }
   const std::uint32_t asset = state_.assets.Find(withdrawal.asset);
@@ -277,9 +274,8 @@ RejectReason WithdrawalCommands::RespondToRepeat(std::uint64_t id) {
   if (const Payment* const open = state_.custody->withdrawals.Find({id})) {
     return Respond(*open, true);
   }
-  // Only a paid withdrawal's client id outlives its outcome.
-  const Receipt* const outcome = state_.custody->receipts.Find(OutcomeKey(id));
-  const auto ended = outcome == nullptr ? std::uint64_t{PaymentState::CONFIRMED} : outcome->result;
+  // A withdrawal's two receipts expire together.
+  const std::uint64_t ended = state_.custody->receipts.Find(OutcomeKey(id))->result;
   return Respond({.id = id,
                   .account = current_.context.account,
                   .kind = sbe::PaymentKind::WITHDRAWAL,
