@@ -1,5 +1,6 @@
 #include "coordinator/coordinator.h"
 
+#include <algorithm>
 #include <chrono>
 #include <functional>
 #include <optional>
@@ -24,6 +25,7 @@
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/contracts.h"
+#include "protocol/rules.h"
 #include "protocol/text/json_writer.h"
 #include "relay/cluster_calls.h"
 #include "routing/partition_state.h"
@@ -107,7 +109,9 @@ class Coordinator::Impl final : public HttpHandler {
                  .auth_service = deps.auth_service}),
         audit_(deps.audit),
         loop_(deps.loop),
-        clock_(deps.clock) {}
+        clock_(deps.clock) {
+    loop_.Every(std::chrono::seconds(1), [this] { AllowAuditArchives(); });
+  }
 
   Status Start() { return keeper_.Start(); }
   void Stop() {
@@ -188,6 +192,18 @@ class Coordinator::Impl final : public HttpHandler {
     is_surveyed_ = true;
     OnReports();
     Drive();
+  }
+
+  // Waits for the end of an upgrade, because earlier releases cannot open an archived log.
+  void AllowAuditArchives() {
+    const auto is_upgraded = [&latest = witness_.latest()](const PartitionCluster& cluster) {
+      const auto facts = latest.find(cluster.name);
+      return facts != latest.end() && facts->second->rules >= kRulesOfAuditArchives;
+    };
+    const auto& clusters = keeper_.map().clusters;
+    if (!clusters.empty() && std::ranges::all_of(clusters, is_upgraded)) {
+      audit_.ArchiveAt(AuditLog::kArchiveBytes);
+    }
   }
 
   void Drive() {
