@@ -130,6 +130,13 @@ def test_five_hosts_with_options(tmp_path):
     assert "--closed" in (tmp_path / "five/a/unit-auth.conf").read_text()
 
 
+def test_members_and_standby_name_the_offsite_store(tmp_path):
+    assert lockstep(tmp_path, "cluster init --operator olga --standby d --offsite-store s3://backups/main a b c").returncode == 0
+    for host in "abcd":
+        section = (tmp_path / "cluster" / host / "node.toml").read_text().split("\n[cluster]\n")[1].split("\n[")[0]
+        assert 'offsite_store = "s3://backups/main"' in section
+
+
 def test_an_existing_directory_is_kept(cluster):
     before = files_in(cluster.parent)
     assert lockstep(cluster.parent, f"cluster init --operator olga {THREE}").returncode == 2
@@ -138,7 +145,8 @@ def test_an_existing_directory_is_kept(cluster):
 
 @pytest.mark.parametrize("arguments", [
     "a b", "a b c d", "a b A", "a=x b=x c", "a b c --standby a", "a b ../c", 'a b c"', "a b c:8080", "a b c=", "a b 127.0.0.1", "a b ::1", "a b 10.0.0.256",
-    "a b 198.19.0.3", "a b c --tunnel-network 10.0.0.0/8", "a b c --tunnel-network 10.0.0.1/28", 'a b c --name "'])
+    "a b 198.19.0.3", "a b c --tunnel-network 10.0.0.0/8", "a b c --tunnel-network 10.0.0.1/28", 'a b c --name "',
+    "a b c --offsite-store backups", 'a b c --offsite-store /a"'])
 def test_bad_hosts_and_options_write_nothing(tmp_path, arguments):
     done = lockstep(tmp_path, f"cluster init --operator olga {arguments}")
     assert (done.returncode, list(tmp_path.iterdir())) == (2, []), done.stderr

@@ -304,7 +304,9 @@ class ThreeHosts(Site):
 class WithStandby(Site):
     def test_the_standby_follows_and_is_promoted(self):
         hosts = [*self.members, self.fourth]
-        self.operate([commands(CREATE)[0], *commands("A standby")])
+        # These hosts share no store. test_offsite.py covers a promotion with one.
+        init = [command.replace(" --offsite-store s3://example-backups/main", "") for command in commands("A standby")]
+        self.operate([commands(CREATE)[0], *init])
         for host in hosts:
             self.copy_bundle(host, host)
         with ThreadPoolExecutor() as pool:

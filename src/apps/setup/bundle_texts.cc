@@ -103,6 +103,9 @@ file_sync = 1
 )",
       own.Role(), plan.options.name, kRestPort, kBinaryPort, InternalAddressesOf(plan),
       AuthServicesOf(plan, own), own.IsStandby() ? "\"standby\"" : std::to_string(own.member));
+  if (!plan.options.offsite_store.empty()) {
+    text += fmt::format("offsite_store = \"{}\"\n", plan.options.offsite_store);
+  }
   for (const PlannedHost& host : plan.hosts) {
     text += fmt::format(
         R"(

@@ -96,6 +96,14 @@ Status AddHost(std::string_view text, int member, ClusterPlan& plan) {
   return Status::Ok();
 }
 
+// Also requires that the text needs no escapes in TOML.
+bool IsStoreLocation(std::string_view text) {
+  return (text.starts_with('/') || text.starts_with("s3://")) &&
+         std::ranges::all_of(text, [](char letter) {
+           return letter >= ' ' && letter <= '~' && letter != '"' && letter != '\\';
+         });
+}
+
 }  // namespace
 
 bool IsIpAddress(const std::string& host) { return host.contains(':') || ParseIpv4(host); }
@@ -134,6 +142,11 @@ Result<ClusterPlan> PlanCluster(const InitOptions& options) {
   }
   if (!IsLabel(options.name)) {
     return Error(StatusCode::kInvalidArgument, "--name takes up to 63 letters, digits and hyphens");
+  }
+  if (!options.offsite_store.empty() && !IsStoreLocation(options.offsite_store)) {
+    return Error(
+        StatusCode::kInvalidArgument,
+        "--offsite-store takes an absolute path or s3://BUCKET/PREFIX, in ASCII without quotes");
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto tunnel, TunnelNetwork::Parse(options.tunnel_network));
   ClusterPlan plan{.options = options, .tunnel = tunnel, .hosts = {}};

@@ -44,6 +44,7 @@ struct PlannedHost {
 struct InitOptions {
   std::vector<std::string> hosts;  // each is NAME or NAME=SITE_ADDRESS
   std::string standby;             // the same form; empty: none
+  std::string offsite_store;       // empty: none
   std::string directory = "cluster";
   std::string name = "A";
   std::string operator_name;

@@ -89,6 +89,8 @@ void AddInitOptions(CLI::App& command, InitOptions& options) {
                   "The first operator's login name; the password is read from standard input")
       ->required();
   command.add_option("--standby", options.standby, "A host at another site that follows the log");
+  command.add_option("--offsite-store", options.offsite_store,
+                     "The continuous backup's store; payments wait for it or for the standby");
   command.add_option("--name", options.name, "The cluster's label in Prometheus")
       ->capture_default_str();
   command
