@@ -48,6 +48,7 @@ class DataLossTest : public FaultTest {
     AwaitTrading(100);
     AwaitCompleteLogs();
     StopAndCompare();
+    EXPECT_EQ(MetricOf(witness_, "lockstep_timeline_unreconciled"), 0) << "a minority's loss";
   }
 
   int leader_ = -1;

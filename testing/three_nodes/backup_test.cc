@@ -103,6 +103,7 @@ TEST_F(BackupTest, RestoresAClusterThatLostAllDisks) {
   ResumeTraders();
   AwaitAcknowledged(200);
   StopAndCompare();
+  EXPECT_EQ(MetricOf(0, "lockstep_timeline_unreconciled"), 1);
 }
 
 // A node that starts from a snapshot never receives earlier events again, so its history must reach

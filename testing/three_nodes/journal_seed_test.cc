@@ -75,6 +75,7 @@ TEST_F(JournalSeedTest, ClusterContinuesWhereTheExchangeStopped) {
   AwaitLine("this node needs a reseed: the cluster's log began at position");
   ASSERT_TRUE(cluster().AwaitReady(lost).ok()) << cluster().Tail();
   StopAndCompare();
+  EXPECT_EQ(MetricOf(0, "lockstep_timeline_unreconciled"), 0) << "nothing was lost";
 }
 
 }  // namespace
