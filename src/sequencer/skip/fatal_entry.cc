@@ -16,9 +16,12 @@
 #include "base/os/build_id.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
+#include "lockstep_sbe/TimelineStep.h"
+#include "lockstep_sbe/TimelineStepKind.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/text/text.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -33,6 +36,19 @@ thread_local bool is_applying_first = false;
 std::uint32_t BuildThatWrote(std::span<const std::byte> entry) {
   const EntryReader reader(entry);
   return reader.IsEntry() ? static_cast<std::uint32_t>(reader.Header().bootId()) : 0;
+}
+
+// A leader logs a noted loss once, as its first command. A witness would repeat its own.
+bool BeginsNotedTimeline(std::span<const std::byte> entry) {
+  EntryReader reader(entry);
+  const auto first = reader.IsEntry() ? reader.Next() : std::span<const std::byte>();
+  if (first.size() < kMessageHeaderBytes + sbe::TimelineStep::sbeBlockLength() ||
+      ReadMessageHeader(first).template_id != sbe::TimelineStep::sbeTemplateId()) {
+    return false;
+  }
+  const auto step = Decode<sbe::TimelineStep>(first);
+  return step.kindRaw() == sbe::TimelineStepKind::BEGIN &&
+         step.cause() != std::to_underlying(TimelineCause::kWitness);
 }
 
 void OnCrash(int number) {
@@ -153,6 +169,10 @@ Result<bool> FatalEntry::Skips(std::int64_t position, std::int64_t timestamp_ns,
   const bool is_fatal = position == crashed_at_ && has_crashed_at_first_;
   if (position == skip_entry_ && (is_fatal || position == NewSkip())) {
     LOCKSTEP_RETURN_IF_ERROR(CheckUnacknowledged(entry));
+    if (BeginsNotedTimeline(entry)) {
+      return std::unexpected(
+          Refuse("the entry begins a timeline: start a version that executes it"));
+    }
     if (halts_ && (state == nullptr || state->Rules().number < kRulesOfHaltingEntries)) {
       return std::unexpected(Refuse("it needs rules " + std::to_string(kRulesOfHaltingEntries)));
     }

@@ -7,10 +7,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <fstream>
+#include <span>
 #include <string>
 #include <string_view>
 
+#include "base/limits.h"
+#include "lockstep_sbe/TimelineStepKind.h"
 #include "protocol/entry.h"
+#include "protocol/timeline/timeline.h"
 #include "sequencer/sequencer_for_test.h"
 #include "sequencer/skip/executed_mark.h"
 #include "testing/support/temporary_directory.h"
@@ -40,7 +44,7 @@ class FatalEntryTest : public ::testing::Test {
     EXPECT_TRUE(fatal.KeepMark().ok());
     return fatal;
   }
-  std::string Decision(const Bytes& entry, std::int64_t halt_at = FatalEntry::kNone) {
+  std::string Decision(std::span<const std::byte> entry, std::int64_t halt_at = FatalEntry::kNone) {
     const auto skips = Start(halt_at).Skips(kFatal, 1, entry, &state_);
     if (!skips) {
       return skips.error().message();
@@ -99,6 +103,22 @@ TEST_F(FatalEntryTest, AnEntryThatALaterBuildHasTakenOverIsNotSkipped) {
   later.Apply(state_, kFatal + 64, 1, own_);
   RecordCrashes(2);
   EXPECT_TRUE(Decision(own_).contains("has executed the entry before"));
+}
+
+TEST_F(FatalEntryTest, ATimelineIsSkippedOnlyIfAWitnessRepeatsIt) {
+  const auto decide = [this](TimelineCause cause, std::int64_t halt_at) {
+    std::array<std::byte, limits::kMaxCommandBytes> command{};
+    std::array<std::byte, limits::kMinBatchBytes> bytes{};
+    EntryBuilder entry(bytes.data(), bytes.size());
+    entry.Begin(1, FatalEntry::BootId(1), 1);
+    EXPECT_TRUE(entry.Add(EncodeTimelineStep(
+        {.kind = sbe::TimelineStepKind::BEGIN, .timeline = 1, .cause = cause}, command)));
+    return Decision(entry.Finish(), halt_at);
+  };
+  RecordCrashes(1);
+  EXPECT_TRUE(decide(TimelineCause::kRestore, FatalEntry::kNone).contains("begins a timeline"));
+  EXPECT_TRUE(decide(TimelineCause::kRestore, kFatal).contains("begins a timeline"));
+  EXPECT_EQ(decide(TimelineCause::kWitness, FatalEntry::kNone), "skipped");
 }
 
 TEST_F(FatalEntryTest, OlderRulesHaveNoHaltingEntry) {
