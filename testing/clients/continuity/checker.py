@@ -86,7 +86,7 @@ def money_waits_after_a_loss(history: History, _: Outcome) -> Iterator[str]:
 
 
 def customers_log_in(history: History, outcome: Outcome) -> Iterator[str]:
-    """A registration may be lost with its site, but not once the customer has been told where to send money."""
+    """A registration may be lost with its site, but not once the customer has a deposit address."""
     for event in history.of("registered"):
         account = outcome.logins[event.customer]
         has_address = any(other.customer == event.customer for other in history.of("got address"))

@@ -1,4 +1,4 @@
-"""A customer at the edge. Each method is one attempt, records what it was told, and raises one of hosts.REFUSALS if it fails."""
+"""A customer at the edge. Each method is one attempt, records the response, and raises one of hosts.REFUSALS if it fails."""
 
 import contextlib
 import http.client

@@ -1,4 +1,4 @@
-"""What the checker may know: what clients were told, what the run took away, and what is there at the end. Times are monotonic seconds."""
+"""What the checker may know: the responses to clients, what the run took away, and what is there at the end. Times are monotonic seconds."""
 
 import math
 import time

@@ -64,7 +64,7 @@ class Workload:
         return tasks
 
     def buy_and_withdraw(self) -> None:
-        """If the trades are lost, the buyer has taken away coins that he never had."""
+        """If the trades are lost, the buyer has withdrawn coins that the account never had."""
         def take(symbol: str) -> None:
             for _ in range(2):
                 insist(self._trade, symbol, self._suspects[0])
