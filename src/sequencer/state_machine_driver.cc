@@ -204,6 +204,7 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   if (is_silent()) {
     BeginEntry(position, timestamp_ns);
   }
+  begun_position_.store(position, std::memory_order_relaxed);  // the ring releases it
   const bool is_dropped = IsDropped(entry, commands_applied_.load(std::memory_order_relaxed));
   if (!is_dropped) {
     const std::int64_t began_ns = clock_.MonotonicNs();

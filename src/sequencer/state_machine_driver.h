@@ -7,6 +7,7 @@
 // polling: a full ring blocks the driver.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cstdint>
@@ -81,6 +82,10 @@ class StateMachineDriver final : public StateMachine {
   [[nodiscard]] std::int64_t applied_position() const {
     return applied_position_.load(std::memory_order_acquire);
   }
+  // Includes the entry that is being applied, whose first events a full ring publishes early.
+  [[nodiscard]] std::int64_t begun_position() const {
+    return std::max(begun_position_.load(), applied_position());
+  }
   // Whether further entries may still be applied without events.
   [[nodiscard]] bool is_silent() const { return silent_up_to_.load() > 0; }
   [[nodiscard]] const DigestTrail& digest_trail() const { return digest_trail_; }
@@ -135,6 +140,7 @@ class StateMachineDriver final : public StateMachine {
   // Odd while position and digest are from different entries.
   std::atomic<std::uint64_t> version_{0};
   std::atomic<std::int64_t> applied_position_{0};
+  std::atomic<std::int64_t> begun_position_{0};
   std::atomic<std::uint64_t> digest_{0};
   std::atomic<std::int64_t> time_ns_{0};
   std::atomic<std::int64_t> lag_ns_{0};

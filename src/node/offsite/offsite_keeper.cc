@@ -66,7 +66,7 @@ void OffsiteKeeper::Start(std::function<void(std::int64_t)> ask_store) {
     demand_ends_ns_ = clock_.MonotonicNs() + HeldResponses::kTimeoutNs;
     Step();
   };
-  position_.Require([this] { return driver_.applied_position(); },
+  position_.Require([this] { return driver_.begun_position(); },
                     [this, on_demand] { loop_.Post(on_demand); });
   loop_.Every(std::chrono::milliseconds(250), [this] { Step(); });
   loop_.Start();
