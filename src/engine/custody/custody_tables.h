@@ -1,7 +1,7 @@
 // The replicated state of deposits and withdrawals: "Custody" in docs/matching.md.
 //
 // Only open withdrawals are stored whole. Every other payment leaves a receipt, which recognises a
-// repeat. A receipt expires only if a repeat could then move no funds a second time. The tables have
+// repeat. Old receipts expire, but no deposit is ever credited a second time. The tables have
 // their own memory, which an engine reserves when it gets its first custody command.
 #pragma once
 
@@ -46,7 +46,7 @@ struct Receipt {
 
 // The receipts of a finished payment that may expire.
 struct ExpiringPayment {
-  TableKey id_key{};             // its PaymentIdKey; zeros: that receipt stays, or there is none
+  TableKey id_key{};             // its PaymentIdKey, which may have no receipt
   std::uint64_t withdrawal = 0;  // 0: a deposit
   std::int64_t finished_s = 0;   // Unix time
 };
