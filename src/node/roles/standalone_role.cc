@@ -3,6 +3,7 @@
 
 #include "base/logging.h"
 #include "base/os/smooth_clock.h"
+#include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/lost_parts.h"
@@ -74,8 +75,8 @@ class StandaloneRole final : public NodeRole {
   void OnServing() override { RecordParts(config_); }
   void Watch() override { LogPoolSizes(); }
 
-  void Stop(const Clients& clients) override {
-    if (clients.were_served && !sequencer_->storage_failed()) {
+  void Stop(const Clients& /*clients*/) override {
+    if (has_read_marks_ && !sequencer_->storage_failed()) {
       WarnAboutMark(MarkAsSynced(config_.data_directory));
     }
   }
@@ -96,6 +97,7 @@ class StandaloneRole final : public NodeRole {
     WarnAboutMark(config_.timelines.detects_copies ? MarkAsOriginal(data) : Status::Ok());
     WarnAboutMark(config_.journal.sync == SyncPolicy::kAlways ? MarkAsSynced(data)
                                                               : MarkAsUnsynced(data));
+    has_read_marks_ = true;
     return Status::Ok();
   }
 
@@ -148,6 +150,7 @@ class StandaloneRole final : public NodeRole {
   }
 
   JournalSequencer* sequencer_ = nullptr;
+  bool has_read_marks_ = false;  // until then, the marks belong to the previous run
   StatusRoute status_route_{[this] { return StatusJson(); }};
 };
 
