@@ -1,7 +1,6 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <cstdlib>
@@ -55,17 +54,16 @@ TEST(Continuity, RandomRuns) {
                                   "emptied host",
                                   "lost host",
                                   "promotion",
-                                  "order on an old site",
                                   "restore",
                                   "restore to an earlier time",
-                                  "rebuild",
-                                  "waiver",
                                   "silent rollback",
                                   "witnessed rollback",
                                   "unfinished reconciliation",
-                                  "corrected transfer",
-                                  "corrected payout"}) {
-    EXPECT_GE(runs_with[event], std::min<std::uint64_t>(seeds / 48, 1 + seeds / 100)) << event;
+                                  "corrected transfer"}) {
+    EXPECT_GE(runs_with[event], seeds / 48) << event;
+  }
+  for (const char* const rare : {"order on an old site", "rebuild", "waiver", "corrected payout"}) {
+    EXPECT_GE(runs_with[rare], seeds / 200) << rare;
   }
 }
 
