@@ -5,9 +5,7 @@
 #include "base/time_units.h"
 #include "engine/book/price_window.h"
 #include "protocol/commands.h"
-#include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/transfers.h"
 
 namespace lockstep::testing {
 namespace {
