@@ -23,7 +23,7 @@ constexpr int kMaxDisownSteps = 100'000;
 class MoneyReconciler {
  public:
   MoneyReconciler(const ClusterCall& call, const MoneyOptions& options)
-      : client_(call), options_(options) {}
+      : call_(call), client_(call), options_(options) {}
 
   Result<MoneyReport> Run() {
     LOCKSTEP_RETURN_IF_ERROR(Read());
@@ -155,6 +155,19 @@ class MoneyReconciler {
     return has_begun ? Read() : Status::Ok();
   }
 
+  // A dropped book cannot come back, so the owner's second site must have its copy. This read waits
+  // for that site, and fails at a site that has been replaced.
+  [[nodiscard]] Status ConfirmOwner(const std::string& cluster, const TimelineRequest& step) const {
+    const std::string owner(step.peer.view());
+    if (step.kind != Kind::DISOWN || !comparison_.differing.contains(cluster) ||
+        Named(owner).state.money_waits != 0) {
+      return Status::Ok();
+    }
+    const auto state = call_(owner, HttpMethod::kGet, "/admin/v1/moves",
+                             RestParameters().Add("symbolId", std::uint64_t{step.symbol}));
+    return state ? Status::Ok() : state.error();
+  }
+
   Status RepairClusters() {
     for (int round = 0; !comparison_.repairs.empty(); ++round) {
       if (!comparison_.gaps.empty() && !options_.accepts_gaps) {
@@ -166,6 +179,7 @@ class MoneyReconciler {
         return {StatusCode::kUnavailable, "the clusters keep changing: repeat the command"};
       }
       for (const auto& [cluster, step] : comparison_.repairs) {
+        LOCKSTEP_RETURN_IF_ERROR(ConfirmOwner(cluster, step));
         std::int64_t remaining = 1;  // only DISOWN leaves any
         for (int i = 0; remaining != 0 && i < kMaxDisownSteps; ++i) {
           LOCKSTEP_RETURN_IF_ERROR(client_.Send(Named(cluster), step, &remaining));
@@ -240,6 +254,7 @@ class MoneyReconciler {
     return has_rejected ? Collect() : Status::Ok();
   }
 
+  const ClusterCall& call_;
   const TimelineClient client_;
   const MoneyOptions& options_;
   std::vector<ClusterFacts> facts_;
