@@ -146,12 +146,12 @@ void ActionDriver::Deliver(const ActionQueue::Due& due, bool logs_marks) {
   ActionQueue::Progress progress = due.expected;
   progress.mark = std::max(progress.mark, logs_marks ? due.action->Mark() : 0);
   DeliverAction(calls_, due, logs_marks,
-                [this, number = due.action->number, progress](const ClusterOutcome& outcome) {
+                [this, action = *due.action, progress](const ClusterOutcome& outcome) {
                   if (outcome.state == DeliveryState::kPending) {
                     return Pause(outcome);
                   }
-                  Store(outcome.cluster, [this, number, outcome, progress] {
-                    return queue_.Conclude(number, outcome, progress);
+                  Store(outcome.cluster, [this, action, outcome, progress] {
+                    return queue_.Conclude(action, outcome, progress);
                   });
                 });
 }

@@ -273,8 +273,9 @@ Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) 
   return due;
 }
 
-Status ActionQueue::Conclude(std::uint64_t number, const ClusterOutcome& outcome,
+Status ActionQueue::Conclude(const QueuedAction& sent, const ClusterOutcome& outcome,
                              const Progress& progress) {
+  const std::uint64_t number = sent.number;
   return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
     const auto place = head.places.find(outcome.cluster);
     if (place == head.places.end() || place->second.passed + 1 != number ||
@@ -284,6 +285,9 @@ Status ActionQueue::Conclude(std::uint64_t number, const ClusterOutcome& outcome
     const auto record = ReadOrEmpty(store_, ActionRecordName(number));
     LOCKSTEP_ASSIGN_OR_RETURN(auto action, record ? ParseQueuedAction(RecordText(*record))
                                                   : std::unexpected(record.error()));
+    if (action.nonce != sent.nonce) {
+      return Status::Ok();  // the store has gone back, and has reused the number
+    }
     place->second.passed = number;
     place->second.progress = progress;
     SetOutcome(action, outcome);

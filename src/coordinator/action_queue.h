@@ -54,8 +54,9 @@ class ActionQueue {
   [[nodiscard]] Result<std::uint64_t> Append(const Members& members, QueuedAction action);
   // Returns each cluster, with its next action if it has one.
   [[nodiscard]] Result<std::vector<Due>> Next(const Members& members);
-  // Records a final outcome and advances its cluster, unless another Coordinator was faster.
-  [[nodiscard]] Status Conclude(std::uint64_t number, const ClusterOutcome& outcome,
+  // Records a final outcome and advances its cluster, unless another Coordinator was faster
+  // or the queue has lost the action.
+  [[nodiscard]] Status Conclude(const QueuedAction& sent, const ClusterOutcome& outcome,
                                 const Progress& progress);
   // Accepts a cluster's progress, unless the queue has changed since `due` was read. If the cluster
   // has gone back, it awaits the lost actions again, as far as they are safe to repeat.

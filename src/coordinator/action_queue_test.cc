@@ -39,8 +39,7 @@ class ActionQueueTest : public testing::Test {
       }
       numbers.push_back(due->action->number);
       const ActionQueue::Progress after{due->expected.timeline, due->action->Mark()};
-      EXPECT_TRUE(
-          queue_.Conclude(due->action->number, {.cluster = cluster, .state = state}, after).ok());
+      EXPECT_TRUE(queue_.Conclude(*due->action, {.cluster = cluster, .state = state}, after).ok());
     }
   }
 
@@ -57,11 +56,22 @@ TEST_F(ActionQueueTest, EachClusterAdvancesOnItsOwnAndTheFirstOutcomeCounts) {
   Add(AdminEndpointId::kCancelOrders);
   EXPECT_EQ(Drain("A"), (Numbers{1, 2}));
   EXPECT_EQ(queue_.List(true)->size(), 2U);
-  ASSERT_TRUE(queue_.Conclude(1, {.cluster = "A", .state = DeliveryState::kRefused}, {}).ok());
+  ASSERT_TRUE(
+      queue_
+          .Conclude(queue_.Find(1).value(), {.cluster = "A", .state = DeliveryState::kRefused}, {})
+          .ok());
   EXPECT_FALSE(queue_.Find(1)->HasOutcome(DeliveryState::kRefused));
   EXPECT_EQ(Drain("B"), (Numbers{1, 2}));
   EXPECT_TRUE(queue_.List(true)->empty());
   EXPECT_EQ(queue_.List(false)->size(), 2U);
+}
+
+TEST_F(ActionQueueTest, TheOutcomeOfALostActionDoesNotCountForAnotherWithItsNumber) {
+  QueuedAction lost = queue_.Find(Add(AdminEndpointId::kAccountStatus)).value();
+  lost.nonce = "lost";
+  ASSERT_TRUE(queue_.Conclude(lost, {.cluster = "A", .state = DeliveryState::kDone}, {}).ok());
+  EXPECT_FALSE(queue_.Find(1)->HasOutcome(DeliveryState::kDone));
+  EXPECT_EQ(Drain("A"), Numbers{1});
 }
 
 TEST_F(ActionQueueTest, ARecentDuplicateIsNotQueuedAgain) {
