@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/limits.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
@@ -29,6 +30,17 @@ constexpr std::chrono::milliseconds kProgressInterval{20};
 constexpr std::int64_t kMaxAwaitNs = 4 * kNsPerSecond;
 constexpr std::chrono::milliseconds kTimeToConclude{1'000};
 constexpr std::size_t kMaxStoreTasks = 4 * PartitionMap::kMaxClusters;
+// The other half of a cluster's memory covers the request's recvWindow.
+constexpr std::int64_t kMaxRedeliveryMs = limits::kRequestMemoryNs / kNsPerMs / 2;
+constexpr char kInterruptedDelivery[] =
+    R"({"code":-1007,"msg":"An outage interrupted the action: execution status unknown. )"
+    R"(Check the account, and repeat the command if necessary."})";
+
+// A second execution would hit the account's newer orders or positions.
+bool IsUnsafeToRepeat(const QueuedAction& action) {
+  return action.endpoint->id == AdminEndpointId::kCancelOrders ||
+         action.endpoint->id == AdminEndpointId::kClosePositions;
+}
 
 QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
   return {.time_ms = time_ms,
@@ -139,7 +151,29 @@ void ActionDriver::Serve(const ActionQueue::Due& due,
     busy_.erase(due.cluster);
     return;
   }
+  if (found && due.action->Mark() > found->mark && IsUnsafeToRepeat(*due.action)) {
+    return DeliverAtMostOnce(due);
+  }
   Deliver(due, found.has_value());
+}
+
+void ActionDriver::DeliverAtMostOnce(const ActionQueue::Due& due) {
+  const auto on_recorded = [this, due](const Result<std::int64_t>& first_ms) {
+    if (!first_ms) {
+      busy_.erase(due.cluster);
+    } else if (clock_.WallNs() / kNsPerMs - *first_ms < kMaxRedeliveryMs) {
+      Deliver(due, true);
+    } else {
+      const ClusterOutcome unknown{.cluster = due.cluster,
+                                   .state = DeliveryState::kRefused,
+                                   .response = kInterruptedDelivery};
+      Store(due.cluster,
+            [this, due, unknown] { return queue_.Conclude(*due.action, unknown, due.expected); });
+    }
+  };
+  const std::int64_t now_ms = clock_.WallNs() / kNsPerMs;
+  WithQueue<std::int64_t>([this, due, now_ms] { return queue_.RecordAttempt(due, now_ms); },
+                          on_recorded);
 }
 
 void ActionDriver::Deliver(const ActionQueue::Due& due, bool logs_marks) {

@@ -63,6 +63,8 @@ class ActionDriver {
   void Poll();
   void OnDue(const std::vector<ActionQueue::Due>& list);
   void Serve(const ActionQueue::Due& due, const std::optional<ActionQueue::Progress>& found);
+  // Refuses the action if the cluster may have executed it and forgotten its nonce.
+  void DeliverAtMostOnce(const ActionQueue::Due& due);
   void Deliver(const ActionQueue::Due& due, bool logs_marks);
   // Handles a cluster whose progress is not the expected one.
   void Review(const ActionQueue::Due& due, const ActionQueue::Progress& found);

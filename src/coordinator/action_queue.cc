@@ -29,6 +29,8 @@ struct QueuePlace {
   std::uint64_t passed = 0;  // the cluster awaits no action up to this number
   ActionQueue::Progress progress = {};
   std::uint64_t lost_mark = 0;  // the highest mark that the cluster had before it went back
+  std::uint64_t tried = 0;      // the number of the last action with a recorded attempt
+  std::int64_t tried_ms = 0;    // the time of its first attempt
 
   friend bool operator==(const QueuePlace&, const QueuePlace&) = default;
 };
@@ -94,6 +96,8 @@ Result<QueueHead> ReadHead(RecordStore& store) {
                                  one.Take("timeline", place.progress.timeline);
                                  one.Take("mark", place.progress.mark);
                                  one.Take("lostMark", place.lost_mark);
+                                 one.Take("tried", place.tried);
+                                 one.Take("triedTime", place.tried_ms);
                                });
                                return Status::Ok();
                              });
@@ -110,6 +114,8 @@ std::string HeadJson(const QueueHead& head) {
       json.Field("timeline", entry.second.progress.timeline);
       json.Field("mark", entry.second.progress.mark);
       json.Field("lostMark", entry.second.lost_mark);
+      json.Field("tried", entry.second.tried);
+      json.Field("triedTime", entry.second.tried_ms);
     });
   });
 }
@@ -271,6 +277,26 @@ Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) 
     return std::unexpected(status);
   }
   return due;
+}
+
+Result<std::int64_t> ActionQueue::RecordAttempt(const Due& due, std::int64_t now_ms) {
+  std::int64_t first_ms = 0;
+  const Status status = ChangeQueue(store_, [&](QueueHead& head, RecordWrites&) -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto action, ReadAction(store_, due.action->number));
+    const auto entry = head.places.find(due.cluster);
+    if (entry == head.places.end() || entry->second.passed + 1 != action.number ||
+        action.nonce != due.action->nonce) {
+      return {StatusCode::kNotFound, "the action is no longer due"};
+    }
+    QueuePlace& place = entry->second;
+    if (place.tried != action.number) {
+      place.tried = action.number;
+      place.tried_ms = now_ms;
+    }
+    first_ms = place.tried_ms;
+    return Status::Ok();
+  });
+  return status.ok() ? Result<std::int64_t>(first_ms) : std::unexpected(status);
 }
 
 Status ActionQueue::Conclude(const QueuedAction& sent, const ClusterOutcome& outcome,

@@ -74,6 +74,18 @@ TEST_F(ActionQueueTest, TheOutcomeOfALostActionDoesNotCountForAnotherWithItsNumb
   EXPECT_EQ(Drain("A"), Numbers{1});
 }
 
+TEST_F(ActionQueueTest, KeepsTheTimeOfTheFirstAttemptForEachClusterAndAction) {
+  Add(AdminEndpointId::kCancelOrders);
+  const auto due = queue_.Next(members_).value();
+  EXPECT_EQ(queue_.RecordAttempt(due.front(), 10).value(), 10);
+  EXPECT_EQ(queue_.RecordAttempt(due.front(), 20).value(), 10);
+  EXPECT_EQ(queue_.RecordAttempt(due.back(), 30).value(), 30);
+  Drain("A");
+  Add(AdminEndpointId::kCancelOrders);
+  EXPECT_FALSE(queue_.RecordAttempt(due.front(), 40).has_value());
+  EXPECT_EQ(queue_.RecordAttempt(queue_.Next(members_)->front(), 50).value(), 50);
+}
+
 TEST_F(ActionQueueTest, ARecentDuplicateIsNotQueuedAgain) {
   Add(AdminEndpointId::kAccountStatus);
   QueuedAction first = last_;
