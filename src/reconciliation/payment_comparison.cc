@@ -77,9 +77,7 @@ Status CompareWithdrawals(const TimelineClient& client, const ClusterFacts& clus
   return Status::Ok();
 }
 
-// By its address if possible, because the connector repeats it in that form.
-Status CreditLostDeposit(const TimelineClient& client, const std::string& cluster,
-                         const CustodyRecord::Deposit& deposit) {
+RestParameters DepositParameters(const CustodyRecord::Deposit& deposit) {
   RestParameters parameters;
   parameters.Add("externalId", deposit.id).Add("asset", deposit.asset);
   parameters.Add("network", deposit.network).Add("amount", deposit.amount);
@@ -87,18 +85,30 @@ Status CreditLostDeposit(const TimelineClient& client, const std::string& cluste
     parameters.Add("arrivalSeconds",
                    static_cast<std::uint64_t>(deposit.time_ms / (kNsPerSecond / kNsPerMs)));
   }
+  return parameters;
+}
+
+Status CreditByAddress(const TimelineClient& client, const std::string& cluster,
+                       const CustodyRecord::Deposit& deposit) {
+  RestParameters parameters = DepositParameters(deposit);
+  parameters.Add("address", deposit.address);
+  if (!deposit.tag.empty()) {
+    parameters.Add("addressTag", deposit.tag);
+  }
+  return client.PostToCustody(cluster, "deposit", parameters);
+}
+
+// By its address if possible, because the connector repeats it in that form.
+Status CreditLostDeposit(const TimelineClient& client, const std::string& cluster,
+                         const CustodyRecord::Deposit& deposit) {
   if (!deposit.address.empty()) {
-    RestParameters addressed = parameters;
-    addressed.Add("address", deposit.address);
-    if (!deposit.tag.empty()) {
-      addressed.Add("addressTag", deposit.tag);
-    }
-    Status status = client.PostToCustody(cluster, "deposit", addressed);
+    Status status = CreditByAddress(client, cluster, deposit);
     if (status.code() != StatusCode::kInvalidArgument || deposit.account == 0) {
       return status;
     }
   }
-  return client.PostToCustody(cluster, "deposit", parameters.Add("accountId", deposit.account));
+  return client.PostToCustody(cluster, "deposit",
+                              DepositParameters(deposit).Add("accountId", deposit.account));
 }
 
 }  // namespace
@@ -119,6 +129,23 @@ Result<PaymentComparison> ComparePayments(const TimelineClient& client, const Cl
     }
   }
   return result;
+}
+
+Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterFacts& cluster,
+                                    const PaymentComparison& comparison) {
+  for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
+    if (deposit.address.empty() || deposit.account == 0) {
+      continue;
+    }
+    const Status status = CreditByAddress(client, cluster.name, deposit);
+    if (!status.ok() && status.code() != StatusCode::kInvalidArgument) {
+      return Error(status.code(), status.message());
+    }
+    if (status.message().contains("assigned to no account")) {  // error -9023
+      return true;
+    }
+  }
+  return false;
 }
 
 Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,

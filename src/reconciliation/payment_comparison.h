@@ -28,6 +28,12 @@ struct PaymentComparison {
                                                         const ClusterFacts& cluster,
                                                         const CustodyRecord& record);
 
+// Credits the deposits that name both an address and an account. Stops and returns true at the
+// first address that the cluster has assigned to nobody.
+[[nodiscard]] Result<bool> CreditUntilLostAddress(const TimelineClient& client,
+                                                  const ClusterFacts& cluster,
+                                                  const PaymentComparison& comparison);
+
 // Requires a held cluster that needs no timeline. Adds the refused deposits to `unrepaired`.
 [[nodiscard]] Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
                                     const PaymentComparison& comparison,

@@ -108,6 +108,7 @@ class MoneyReconciler {
 
   Status Apply() {
     LOCKSTEP_RETURN_IF_ERROR(CloseLosers());
+    LOCKSTEP_RETURN_IF_ERROR(RetireLostAddresses());
     const std::vector<std::uint64_t> timelines = Timelines();
     if (options_.custody) {
       LOCKSTEP_RETURN_IF_ERROR(ReadPayments());
@@ -153,6 +154,22 @@ class MoneyReconciler {
       has_begun = has_begun || begins;
     }
     return has_begun ? Read() : Status::Ok();
+  }
+
+  // An address whose assignment is lost would go to the next customer. A timeline retires it.
+  Status RetireLostAddresses() {
+    const ClusterFacts& cluster = Custodian();
+    if (cluster.rules < kRulesOfTimelines || cluster.state.money_waits != 0) {
+      return Status::Ok();
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto is_lost,
+                              CreditUntilLostAddress(client_, cluster, payments_));
+    if (!is_lost) {
+      return Status::Ok();
+    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        client_.Send(cluster, {.kind = Kind::BEGIN, .position = cluster.position}));
+    return Read();
   }
 
   // A dropped book cannot come back, so the owner's second site must have its copy. This read waits
