@@ -9,6 +9,7 @@
 
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/rules.h"
+#include "reconciliation/double_debits.h"
 #include "reconciliation/payment_comparison.h"
 #include "reconciliation/timeline_client.h"
 
@@ -35,7 +36,11 @@ class MoneyReconciler {
     }
     // Before the hold, so that an invalid record stops nothing.
     LOCKSTEP_RETURN_IF_ERROR(ReadPayments());
+    const std::string doubts = DescribeDoubleDebits();
     if (options_.apply) {
+      if (!doubts.empty()) {
+        return Error(StatusCode::kInvalidArgument, doubts);
+      }
       LOCKSTEP_RETURN_IF_ERROR(SendToAll({.kind = Kind::HOLD}));
       LOCKSTEP_RETURN_IF_ERROR(Read());
     }
@@ -43,6 +48,9 @@ class MoneyReconciler {
     report_.differences.insert(report_.differences.end(), payments_.differences.begin(),
                                payments_.differences.end());
     report_.unrepaired = comparison_.gaps;
+    if (!doubts.empty()) {
+      report_.unrepaired.push_back(doubts);
+    }
     if (options_.apply) {
       LOCKSTEP_RETURN_IF_ERROR(Apply());
     }
@@ -77,6 +85,28 @@ class MoneyReconciler {
                                 ComparePayments(client_, Custodian(), *options_.custody));
     }
     return Status::Ok();
+  }
+
+  [[nodiscard]] std::string DescribeDoubleDebits() const {
+    std::string text;
+    for (const TimelineRequest& payout : payments_.payouts) {
+      if (!options_.finds_double_debits ||
+          std::ranges::count(options_.certain_debits, payout.number) != 0) {
+        continue;
+      }
+      if (const auto doubt = FindDoubleDebit(call_, facts_, Custodian(), payout);
+          !doubt || !doubt->empty()) {
+        text += fmt::format("withdrawal {} may be debited twice from account {}: {}\n",
+                            payout.number, payout.account,
+                            doubt ? *doubt : "cannot read the ledger: " + doubt.error().message());
+      }
+    }
+    if (!text.empty()) {
+      text +=
+          "Check `lockstep admin ledger --account ID`. Remove a debited withdrawal from the file, "
+          "correct a wrong row, or add --debit WITHDRAWAL if the debit is still due.";
+    }
+    return text;
   }
 
   [[nodiscard]] const ClusterFacts& Named(const std::string& name) const {

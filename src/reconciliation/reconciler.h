@@ -54,6 +54,8 @@ struct MoneyOptions {
   bool accepts_gaps = false;      // go on although some amounts are unknown
   std::string custody_cluster{};  // empty: the first
   std::optional<CustodyRecord> custody{};
+  bool finds_double_debits = false;             // needs the clusters' history
+  std::vector<std::uint64_t> certain_debits{};  // the withdrawals that the operator has checked
   // Optional. Runs after the repairs, while the clusters are still held.
   std::function<Status(const std::vector<SymbolOwner>& owners)> before_reopening{};
 };
@@ -75,7 +77,7 @@ struct MoneyReport {
 };
 
 // Changes nothing without `apply`. Returns the first error of `call`, or kInvalidArgument for a
-// gap that was not accepted and for a repair on a cluster under older rules.
+// gap that was not accepted, a possible double debit, and a repair on a cluster under older rules.
 [[nodiscard]] Result<MoneyReport> ReconcileMoney(const ClusterCall& call,
                                                  const MoneyOptions& options);
 

@@ -87,7 +87,10 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
     assert json.loads(venue.run("--json reconcile", 1).stdout)["waiting"] == ["A"]
     assert "has a Coordinator" in admin(venue.address("A"), venue.keys["admin"], "reconcile --apply", 1).stderr
     admin(venue.coordinator, venue.keys["maker"], "reconcile --apply", 1)
-    for text, problem in (("", "empty"), ("kind;id;account;asset;amount;txId\nwithdrawal;1,8E+15;7;USDT;1,5;tx\n", "all its digits")):
+    header = "kind;id;account;asset;amount;txId;network\n"
+    for text, problem in (("", "empty"), (header, "no payments"), (header + "withdrawal;1;7;USDT;1,5;t", "cut off"),
+                          (header + "withdrawal;1,8E+15;7;USDT;1,5;tx\n", "all its digits"), (header + "deposit;1,8E+15;7;USDT;1;;PLAY\n", "all its digits"),
+                          (header + "withdrawal;1798761234567890;7;USDT;1,5;tx\n", "rounded"), (header + "deposit;d1;7;USDT;1;;PLAY\n" * 2, "listed twice")):
         (tmp_path / "record.csv").write_text(text)
         assert problem in venue.run(f"reconcile --apply --custody {tmp_path}/record.csv", 2).stderr
     assert venue.holds(7) == [100, 30] and not venue.trades()

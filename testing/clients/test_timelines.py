@@ -96,7 +96,7 @@ def test_only_a_key_that_moves_money_is_a_witness(tmp_path):
         assert not admin.call("POST", "/admin/v1/deposit", **deposit)["alreadyApplied"] and admin.point != FOREIGN_POINT
 
 
-def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_path):
+def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_path, capfd):
     with Site(tmp_path) as site:
         custody = Custody(site.address, site.keys)
         custody.admin.set_terms("PLAY", withdrawalFee=0)
@@ -107,7 +107,7 @@ def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_p
         custody = Custody(site.address, site.keys)
         with ConnectorProcess(site.address, site.keys["admin"], tmp_path) as connector:
             connector.chain.send(RESERVE, "USDT", "1000")
-            custody.withdraw()
+            lost = custody.withdraw()
             wait_until(lambda: connector.log.read_text().count(" paid: ") == 2)
             connector.chain.send(custody.capital("GET", "deposit/address", coin="USDT", network="PLAY")["address"], "USDT", "7")
             wait_until(lambda: " credited: " in connector.log.read_text())
@@ -118,8 +118,14 @@ def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_p
             wait_until(lambda: site.timeline()["cause"] == "WITNESS")
         assert code_of(custody.withdraw) == -4019
         (tmp_path / "payments.csv").write_text(play_chain(connector.file, "payments").stdout)
-        for _ in range(2):
+        by_hand = {"accountId": custody.account, "asset": "USDT", "amount": 100, "source": 77}
+        custody.admin("POST", "withdrawal", number=1, **by_hand)
+        with pytest.raises(subprocess.CalledProcessError):
             site.reconcile("--custody", tmp_path / "payments.csv")
+        assert "an operator has debited 100" in capfd.readouterr().err and not site.timeline()["held"]
+        custody.admin("POST", "deposit", number=2, **by_hand)
+        for options in (["--debit", str(lost)], []):
+            site.reconcile("--custody", tmp_path / "payments.csv", *options)
             assert custody.admin.free(custody.account) == expected
         with ConnectorProcess(site.address, site.keys["admin"], tmp_path):
             custody.withdraw()

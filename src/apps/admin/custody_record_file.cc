@@ -3,9 +3,13 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <ios>
 #include <set>
 #include <string>
 #include <string_view>
+#include <system_error>
 
 #include "base/strings.h"
 #include "base/time_units.h"
@@ -72,6 +76,9 @@ class CustodyRecordReader {
   Status AddDeposit() {
     CustodyRecord::Deposit& row = record_.deposits.emplace_back();
     LOCKSTEP_ASSIGN_OR_RETURN(row.id, Text(kId));
+    const bool has_exponent = row.id.find_first_not_of("0123456789.,eE+") == std::string::npos &&
+                              (row.id.contains("E+") || row.id.contains("e+"));
+    LOCKSTEP_RETURN_IF_ERROR(Require(!has_exponent, kId, " must have all its digits"));
     LOCKSTEP_ASSIGN_OR_RETURN(row.asset, Text(kAsset));
     LOCKSTEP_ASSIGN_OR_RETURN(row.amount, Amount());
     LOCKSTEP_ASSIGN_OR_RETURN(row.network, Text(kNetwork));
@@ -85,7 +92,8 @@ class CustodyRecordReader {
       LOCKSTEP_RETURN_IF_ERROR(table_.ReadTime(kTime, time_ns));
       row.time_ms = time_ns / kNsPerMs;
     }
-    return Status::Ok();
+    return deposits_.insert(row.id).second ? Status::Ok()
+                                           : lines_.LineError("the deposit is listed twice");
   }
 
   [[nodiscard]] Status Require(bool holds, Column column, const char* problem) const {
@@ -124,11 +132,68 @@ class CustodyRecordReader {
   TableReader table_;
   CustodyRecord record_;
   std::set<std::uint64_t> withdrawals_;
+  std::set<std::string> deposits_;
 };
+
+// A spreadsheet keeps 15 digits of a number, and writes zeros for the rest.
+class LongIds {
+ public:
+  void Add(std::string_view id) {
+    constexpr std::size_t kKeptDigits = 15;
+    if (id.size() > kKeptDigits && id.find_first_not_of("0123456789") == std::string_view::npos) {
+      has_any_ = true;
+      has_exact_ = has_exact_ || id.find_first_not_of('0', kKeptDigits) != std::string_view::npos;
+    }
+  }
+  [[nodiscard]] bool LookRounded() const { return has_any_ && !has_exact_; }
+
+ private:
+  bool has_any_ = false;
+  bool has_exact_ = false;
+};
+
+// False for a pipe, which cannot be read again, and for gzip, which has its own check.
+bool EndsWithinLine(const std::string& path) {
+  if (std::error_code error; !std::filesystem::is_regular_file(path, error)) {
+    return false;
+  }
+  constexpr int kGzipFirstByte = 0x1f;
+  std::ifstream file(path, std::ios::binary);
+  if (file.get() == kGzipFirstByte) {
+    return false;
+  }
+  int last = file.seekg(-1, std::ios::end).get();
+  if (last == 0) {  // UTF-16
+    last = file.seekg(-2, std::ios::end).get();
+  }
+  return last != '\n' && last != '\r';
+}
+
+// Returns empty if the file looks whole.
+std::string SignOfDamagedRecord(const std::string& path, const CustodyRecord& record) {
+  LongIds withdrawals;
+  LongIds deposits;
+  LongIds accounts;
+  for (const CustodyRecord::Withdrawal& row : record.withdrawals) {
+    withdrawals.Add(std::to_string(row.id));
+    accounts.Add(std::to_string(row.account));
+  }
+  for (const CustodyRecord::Deposit& row : record.deposits) {
+    deposits.Add(row.id);
+    accounts.Add(std::to_string(row.account));
+  }
+  if (withdrawals.LookRounded() || deposits.LookRounded() || accounts.LookRounded()) {
+    return "the ids look rounded to 15 digits, as by a spreadsheet";
+  }
+  if (record.withdrawals.empty() && record.deposits.empty()) {
+    return "the file has no payments";
+  }
+  return EndsWithinLine(path) ? "the last line has no line break, so the file may be cut off" : "";
+}
 
 }  // namespace
 
-Result<CustodyRecord> ReadCustodyRecord(const std::string& path) {
+Result<CustodyRecord> ReadCustodyRecord(const std::string& path, bool is_trusted) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lines, LineReader::Open(path));
   // A failed export must not pass for a record without payments.
   for (std::string_view line; Trimmed(line).empty();) {
@@ -138,7 +203,12 @@ Result<CustodyRecord> ReadCustodyRecord(const std::string& path) {
     }
   }
   lines->Repeat();
-  return CustodyRecordReader(*lines).Read();
+  LOCKSTEP_ASSIGN_OR_RETURN(auto record, CustodyRecordReader(*lines).Read());
+  if (const std::string sign = SignOfDamagedRecord(path, record); !sign.empty() && !is_trusted) {
+    return Error(StatusCode::kInvalidArgument,
+                 path + ": " + sign + ". Export it again, or add --trust-file if it is right");
+  }
+  return record;
 }
 
 }  // namespace lockstep

@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-// An error names the line and the column. A file with only the header has no payments.
-[[nodiscard]] Result<CustodyRecord> ReadCustodyRecord(const std::string& path);
+// An error names the line and the column. A file that looks cut off or rounded needs `is_trusted`.
+[[nodiscard]] Result<CustodyRecord> ReadCustodyRecord(const std::string& path, bool is_trusted);
 
 }  // namespace lockstep

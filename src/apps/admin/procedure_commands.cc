@@ -99,14 +99,16 @@ void PrintMoneyReport(const MoneyReport& report, bool is_applied, bool as_json) 
   }
 }
 
-int RunReconcile(const VenueContext& context, MoneyOptions options, const CLI::Option& custody) {
+int RunReconcile(const VenueContext& context, MoneyOptions options, const CLI::Option& custody,
+                 bool is_trusted) {
   if (custody.count() != 0) {
-    const auto record = ReadCustodyRecord(custody.as<std::string>());
+    const auto record = ReadCustodyRecord(custody.as<std::string>(), is_trusted);
     if (!record) {
       PrintError("admin", record.error().message());
       return kExitBadInput;
     }
     options.custody = *record;
+    options.finds_double_debits = true;
   }
   const AdminVenue& venue = context.venue;
   if (!venue.is_coordinator) {
@@ -143,8 +145,13 @@ void AddReconcileCommand(const AdminBuilder& build) {
           ->type_name("TEXT")
           ->description(
               "CSV file with the custody system's payments; with --apply, withdrawals resume");
-  build.CallsVenue(command, [options, custody](const VenueContext& context) {
-    return RunReconcile(context, *options, *custody);
+  command.add_option("--debit", options->certain_debits,
+                     "Debit these lost withdrawals although they may have been debited before");
+  const auto is_trusted = std::make_shared<bool>(false);
+  command.add_flag("--trust-file", *is_trusted,
+                   "Accept a custody file that looks cut off or rounded");
+  build.CallsVenue(command, [options, custody, is_trusted](const VenueContext& context) {
+    return RunReconcile(context, *options, *custody, *is_trusted);
   });
 }
 

@@ -113,7 +113,7 @@ class Operator:
             csv.writer(file).writerows(self.installation.chain.payments())
         for loss in self.history.losses:
             loss.reconciled = min(loss.reconciled, time.monotonic())
-        report = insist(self.admin, "reconcile", "--apply", "--custody", record)
+        report = insist(self.admin, "reconcile", "--apply", "--custody", record, "--trust-file")
         print(report)
         for amount, asset in re.findall(r"SHORTFALL.* owes (\S+) (\w+)", report):
             self.reported_loss[asset] += Decimal(amount)
