@@ -95,7 +95,7 @@ void NodeTimeline::AddTo(NodeStatus& status) const {
 
 void NodeTimeline::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge("lockstep_timeline_unreconciled",
-                   "1: entries may have been lost, and money or markets wait for `admin reconcile`",
+                   "1: entries may have been lost, and money or markets wait for reconciliation",
                    {}, [this] { return AwaitsReconciliation(keeper_.state()) ? 1.0 : 0.0; });
 }
 

@@ -30,7 +30,9 @@ TOO_FAST = ("-1003", "-1008", "-1015", "TOO_MANY_REQUESTS", "TOO_MANY_ORDERS", "
 LOGON_TIMEOUT_S = 5
 SLOW_DISK = ("strace", "-D", "-f", "--seccomp-bpf", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=100000")
 # Replaces the data directory, the first argument, with a copy on a disk that only the exchange sees. That disk has 512 MiB free.
-SMALL_DISK = ("unshare", "-Urm", "sh", "-c", 'cd "$0" && mount -t tmpfs -o size=$(($(du -sm . | cut -f1) + 512))m tmpfs "$0" && cp -a . "$0" && exec "$@"')
+# Without its two marks, the copy does not count as a rollback.
+SMALL_DISK = ("unshare", "-Urm", "sh", "-c",
+              'cd "$0" && mount -t tmpfs -o size=$(($(du -sm . | cut -f1) + 512))m tmpfs "$0" && cp -a . "$0" && rm -f "$0"/original "$0"/unsynced && exec "$@"')
 
 
 class Finding(AssertionError):
