@@ -69,7 +69,7 @@ def script_files(root: Path) -> list[Path]:
 
 
 def lane_of(file: Path) -> Lane:
-    return Lane.CLUSTER if re.search(r"\b(Fix)?Clusters?\b", file.read_text()) else Lane.PROCESS
+    return Lane.CLUSTER if re.search(r"\b((Fix)?Clusters?|BundledExchange|Founders)\b", file.read_text()) else Lane.PROCESS
 
 
 def needs_browser(file: Path) -> bool:
