@@ -17,7 +17,6 @@
 #include "apps/setup/operator_session.h"
 #include "base/status.h"
 #include "net/web/trusted_proxies.h"
-#include "node/cluster/cluster_survey.h"
 
 namespace lockstep::setup {
 namespace {

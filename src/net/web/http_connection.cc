@@ -384,7 +384,8 @@ bool HttpConnection::RespondToProbe(const ParsedRequest& request) {
   }
   const std::optional<std::string> trouble =
       leader ? services_.WhyNotLeading() : services_.Trouble();
-  Respond(trouble ? PlainText(503, *trouble + "\n") : PlainText(200, leader ? "leader\n" : "ok\n" + services_.HealthNotice()));
+  Respond(trouble ? PlainText(503, *trouble + "\n")
+                  : PlainText(200, leader ? "leader\n" : "ok\n" + services_.HealthNotice()));
   return true;
 }
 

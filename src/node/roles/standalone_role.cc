@@ -7,7 +7,6 @@
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/lost_parts.h"
-#include "node/recovery/node_heal.h"
 #include "node/recovery/start_marks.h"
 #include "node/roles/node_role.h"
 #include "node/roles/status_route.h"
