@@ -34,7 +34,6 @@
 #include "testing/continuity/http_network.h"
 #include "testing/continuity/scheduler.h"
 
-using lockstep::kNsPerMs;
 using lockstep::kNsPerSecond;
 using lockstep::continuity::Net;
 using lockstep::continuity::Scheduler;
