@@ -102,11 +102,12 @@ std::uint64_t Vault::Transaction::Timeline() {
 }
 
 std::uint64_t Vault::Transaction::Server() {
-  const auto server = status_.ok() ? vault_.store_.Server() : 0;
+  const auto server = server_ == 0 && status_.ok() ? vault_.store_.Server() : server_;
   if (!server) {
     status_ = server.error();
   }
-  return server.value_or(0);
+  server_ = server.value_or(0);
+  return server_;
 }
 
 void Vault::Transaction::Replace(const std::string& name, std::string text) {
@@ -173,6 +174,7 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
       RecordWrite& write = writes.emplace_back();
       write.name = name;
       write.priority = transaction.priority_;
+      write.server = transaction.server_;
       write.expected_version = transaction.reads_[name].version;
       if (text) {
         write.value = SealRecord(key, name, *text);

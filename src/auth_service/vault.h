@@ -56,6 +56,7 @@ class Vault {
     void Delete(const std::string& name) { writes_[name] = std::nullopt; }
     // Returns RecordStore::Timeline, or 0 if status() reports an error.
     [[nodiscard]] std::uint64_t Timeline();
+    // The same for RecordStore::Server. If another server gets the commit, the work runs again.
     [[nodiscard]] std::uint64_t Server();
     // Deletes a record that List has returned, without reading it again.
     void DeleteListed(const std::string& name, std::uint64_t version);
@@ -83,6 +84,7 @@ class Vault {
     Vault& vault_;
     Status status_;
     RecordPriority priority_ = RecordPriority::kChange;
+    std::uint64_t server_ = 0;
     struct FirstRead {
       std::uint64_t key_id = 0;
       std::uint64_t version = 0;

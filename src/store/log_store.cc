@@ -245,6 +245,7 @@ Status LogStore::Commit(std::span<const RecordWrite> writes) {
     return StatusOfOutcome(writes.empty() ? BatchOutcome::kCommitted : BatchOutcome::kMalformed);
   }
   RecordRequest request{.kind = RecordRequest::Kind::kCommit,
+                        .server = writes[0].server,
                         .count = static_cast<std::uint32_t>(batch.size())};
   randombytes_buf(&request.point.commit, sizeof(request.point.commit));
   const std::int64_t end_ns =

@@ -92,6 +92,16 @@ TEST(LogStoreTest, ARepeatedOrForeignRequestChangesNothing) {
   EXPECT_EQ(send(restarted).kind, RecordResponse::Kind::kRepeat);
 }
 
+TEST(LogStoreTest, ACommitForOneServerConflictsOnAnother) {
+  RecordNode lost;
+  RecordNode promoted;
+  auto writes = WriteOfSize("next-account", 10);
+  writes[0].server = lost.Open()->Server().value();
+  EXPECT_EQ(promoted.Open()->Commit(writes).code(), StatusCode::kAlreadyExists);
+  EXPECT_EQ(promoted.Open()->Read("next-account").value(), std::nullopt);
+  EXPECT_TRUE(lost.Open()->Commit(writes).ok());
+}
+
 TEST(LogStoreTest, ASnapshotBetweenTwoPiecesContinuesTheBatch) {
   RecordNode node;
   ASSERT_TRUE(node.Open()->Commit(WriteOfSize("first", 10)).ok());

@@ -92,6 +92,8 @@ void RecordHandler::OnRead(std::uint64_t number, RecordResponse response) {
     if (response.outcome != BatchOutcome::kUnknown) {
       uploads_.remove_if(
           [&](const Upload& upload) { return upload.batch.commit == call.request.point.commit; });
+    } else if (call.request.server != 0 && call.request.server != first_ticket_) {
+      response.outcome = BatchOutcome::kConflict;
     } else {
       const bool has_room = Receive(call.request);
       response.next = has_room ? FindUpload(call.request)->batch.bytes.size() : 0;

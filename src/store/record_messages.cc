@@ -21,8 +21,8 @@ template <class Message, class Visit>
 void VisitRecordFields(Message& message, const Visit& visit) {
   const auto each = [&](auto&... fields) { (visit(fields), ...); };
   if constexpr (std::is_same_v<std::remove_const_t<Message>, RecordRequest>) {
-    each(message.kind, message.service, message.challenge, message.ticket, message.point,
-         message.start, message.count, message.name, message.bytes);
+    each(message.kind, message.service, message.challenge, message.ticket, message.server,
+         message.point, message.start, message.count, message.name, message.bytes);
   } else {
     each(message.kind, message.outcome, message.was_at, message.has_forgotten, message.ticket,
          message.timeline, message.server, message.last, message.next, message.records);

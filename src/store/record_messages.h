@@ -34,6 +34,7 @@ struct RecordRequest {
   RecordService service = RecordService::kAuth;
   std::array<std::byte, 16> challenge = {};
   std::uint64_t ticket = 0;
+  std::uint64_t server = 0;  // for a commit, as in RecordWrite
   StorePoint point = {};
   std::uint32_t start = 0;
   std::uint32_t count = 0;  // for a list, the max number of records

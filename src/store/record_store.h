@@ -31,6 +31,7 @@ struct RecordWrite {
   std::optional<std::vector<std::byte>> value = {};  // nullopt deletes the record
   std::uint64_t expected_version = 0;  // the version that was read; 0: the record must not exist
   RecordPriority priority = RecordPriority::kChange;  // the first write's counts for the commit
+  std::uint64_t server = 0;  // likewise: the only Server that may execute the commit; 0: any
 };
 
 struct ChangedRecords {
@@ -75,8 +76,8 @@ class RecordStore {
   }
 
   // The writes are durable when this returns. kAlreadyExists: a record does not have the expected
-  // version, and nothing was written. kInvalidArgument: the store is full. After any other error,
-  // the writes may or may not have happened.
+  // version, or the server has changed, and nothing was written. kInvalidArgument: the store is full.
+  // After any other error, the writes may or may not have happened.
   [[nodiscard]] virtual Status Commit(std::span<const RecordWrite> writes) = 0;
 };
 
