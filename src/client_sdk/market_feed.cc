@@ -8,6 +8,7 @@
 #include "lockstep_sbe/MarketDataKind.h"
 #include "lockstep_sbe/SubscribeAck.h"
 #include "lockstep_sbe/Trade.h"
+#include "protocol/timeline/id_jump.h"
 
 namespace lockstep {
 namespace {
@@ -224,7 +225,7 @@ void MarketFeed::HandleFetched(std::uint32_t symbol,
   bool made_progress = false;
   if (trades) {
     for (const sdk::Trade& trade : *trades) {
-      if (trade.trade_id == stream.last_id + 1) {
+      if (trade.trade_id == stream.last_id + 1 || IsIdJump(stream.last_id, trade.trade_id)) {
         DeliverTrade(stream, trade);
         ++fetched_;
         made_progress = true;

@@ -102,6 +102,32 @@ std::string PastTrade(std::uint64_t id) {
          R"(,"price":"1","qty":"1","time":1700000000000,"isBuyerMaker":false})";
 }
 
+TEST_F(SdkMarketFeedTest, AJumpOfTheIdsMissesNoTrade) {
+  constexpr std::uint64_t kJumped = 1'800'000'000'000'001;
+  Open();
+  ScriptedNode other(Accept);
+  other.SetRest("/api/v3/historicalTrades", 200,
+                "[" + PastTrade(11) + "," + PastTrade(kJumped) + "]");
+  std::vector<std::uint64_t> trades;
+  std::atomic<std::uint64_t> missed{0};
+  std::atomic<std::size_t> count{0};
+  client_->SubscribeTrades("BTCUSDT", [&](const sdk::Trade& trade) {
+    trades.push_back(trade.trade_id);
+    missed += trade.missed_before;
+    ++count;
+  });
+  ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
+  b_.PublishTrade(10);
+  ASSERT_TRUE(Await([&] { return count == 1; }));
+  b_.NotifyMigration("B", other);
+  ASSERT_TRUE(Await([&] { return other.subscriptions() == 1; }));
+  other.PublishTrade(kJumped + 1);
+  ASSERT_TRUE(Await([&] { return count == 4; }));
+  client_.reset();
+  EXPECT_EQ(trades, (std::vector<std::uint64_t>{10, 11, kJumped, kJumped + 1}));
+  EXPECT_EQ(missed, 0U);
+}
+
 TEST_F(SdkMarketFeedTest, SubscriptionsMigrateWithTheirSymbol) {
   Open();
   ScriptedNode other(Accept);

@@ -16,6 +16,7 @@
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/ticker_json.h"
 #include "protocol/text/json_writer.h"
+#include "protocol/timeline/id_jump.h"
 
 namespace lockstep {
 namespace {
@@ -65,8 +66,7 @@ std::vector<StoredTrade> ReadConsecutiveTrades(const HistoryView& view, SymbolId
   }
   std::uint64_t id = std::max(range.from_id.value_or(0), oldest.front().trade_id.value());
   for (const StoredTrade& trade : view.Trades(contract, range)) {
-    constexpr std::uint64_t kMaxClosedInARow = 1U << 20U;  // a longer gap is a timeline's jump
-    id = trade.trade_id.value() > id + kMaxClosedInARow ? trade.trade_id.value() : id;
+    id = IsIdJump(id, trade.trade_id.value()) ? trade.trade_id.value() : id;
     for (; id <= trade.trade_id.value() && rows.size() < range.limit; ++id) {
       StoredTrade& row = rows.emplace_back(trade);
       row.trade_id = TradeId(id);

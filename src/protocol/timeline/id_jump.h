@@ -1,0 +1,15 @@
+// Tells a jump of a symbol's trade ids (docs/timelines.md) from a run of trades that a reader lacks.
+#pragma once
+
+#include <cstdint>
+
+namespace lockstep {
+
+// Ids jump to a time in microseconds, and two jumps lie over a second apart.
+[[nodiscard]] constexpr bool IsIdJump(std::uint64_t from, std::uint64_t to) {
+  constexpr std::uint64_t kMinJump = 1'000'000;
+  constexpr std::uint64_t kMinTimeUs = 1'000'000'000'000'000;
+  return to > kMinTimeUs && to > from + kMinJump;
+}
+
+}  // namespace lockstep
