@@ -117,14 +117,14 @@ class PlayChain:
             return [dict(row) for row in self._sql("SELECT * FROM transfers ORDER BY rowid")]
 
     def payments(self) -> list[tuple[object, ...]]:
-        """The paid withdrawals and the credited deposits, under a header, as `lockstep admin reconcile --custody` reads them."""
+        """The paid withdrawals, the deposits and the holdings after them, under a header, as `lockstep admin reconcile --custody` reads them."""
         with self._lock:
             rows = self._sql("""
                 SELECT 'withdrawal', withdrawal, account, asset, amount, id, :network, address
                 FROM payouts JOIN transfers ON id = transfer LEFT JOIN notes ON payment = CAST(withdrawal AS TEXT)
-                UNION ALL SELECT 'deposit', id, account, asset, amount, id, :network, address
+                UNION ALL SELECT iif(payment IS NULL AND id IN unreported, 'pending', 'deposit'), id, account, asset, amount, id, :network, address
                 FROM transfers JOIN addresses USING (address) LEFT JOIN notes ON payment = id
-                WHERE payment IS NOT NULL OR id NOT IN unreported""", {"network": self.network})
+                UNION ALL SELECT 'holding', '', '', asset, amount, '', '', '' FROM holdings""", {"network": self.network})
             return [("kind", "id", "account", "asset", "amount", "txId", "network", "address"), *map(tuple, rows)]
 
     @contextlib.contextmanager

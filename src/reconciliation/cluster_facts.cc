@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/limits.h"
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "protocol/text/json_reader.h"
@@ -74,6 +75,14 @@ Status ReadTimelinePage(JsonReader& from, ClusterFacts& page) {
 }
 
 }  // namespace
+
+const TimelineFact* FindAssetFact(const ClusterFacts& cluster, std::string_view name) {
+  const auto asset = std::ranges::find_if(cluster.rows, [&](const TimelineFact& fact) {
+    return fact.kind == sbe::TimelineRowKind::ASSET && fact.name.view() == name &&
+           std::cmp_less_equal(fact.detail, limits::kMaxScale);
+  });
+  return asset == cluster.rows.end() ? nullptr : &*asset;
+}
 
 std::string ToJson(const ClusterFacts& page) {
   return JsonObject([&](JsonWriter& json) {

@@ -34,6 +34,9 @@ struct ClusterFacts {
   std::uint64_t next = 0;  // the parameter `after` of the next page; 0: there is none
 };
 
+// Null if the cluster has no asset of this name.
+[[nodiscard]] const TimelineFact* FindAssetFact(const ClusterFacts& cluster, std::string_view name);
+
 [[nodiscard]] std::string ToJson(const ClusterFacts& page);
 
 // Appends a page's rows. The first page, which has the pairs, also sets the other members.

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cstddef>
 #include <set>
+#include <string_view>
 #include <utility>
 
-#include "base/limits.h"
 #include "base/time_units.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/decimal.h"
@@ -15,15 +15,14 @@
 namespace lockstep {
 namespace {
 
+constexpr std::string_view kUnknownAddressCode = "-9023";
+
 Result<TimelineRequest> PayoutOf(const ClusterFacts& cluster,
                                  const CustodyRecord::Withdrawal& paid) {
-  const auto asset = std::ranges::find_if(cluster.rows, [&](const TimelineFact& fact) {
-    return fact.kind == sbe::TimelineRowKind::ASSET && fact.name.view() == paid.asset &&
-           std::cmp_less_equal(fact.detail, limits::kMaxScale);
-  });
+  const TimelineFact* const asset = FindAssetFact(cluster, paid.asset);
   TimelineRequest payout{
       .kind = sbe::TimelineStepKind::PAYOUT, .number = paid.id, .account = paid.account};
-  if (asset == cluster.rows.end() || paid.account == 0 || paid.transaction.empty() ||
+  if (asset == nullptr || paid.account == 0 || paid.transaction.empty() ||
       ParseDecimal(paid.amount, static_cast<int>(asset->detail), payout.amount) !=
           DecimalError::kNone ||
       payout.amount <= 0) {
@@ -77,6 +76,10 @@ Status CompareWithdrawals(const TimelineClient& client, const ClusterFacts& clus
   return Status::Ok();
 }
 
+RestParameters ParkedClaim(std::uint64_t withdrawal) {
+  return RestParameters().Add("id", withdrawal).Add("claimant", kParkingClaimant);
+}
+
 RestParameters DepositParameters(const CustodyRecord::Deposit& deposit) {
   RestParameters parameters;
   parameters.Add("externalId", deposit.id).Add("asset", deposit.asset);
@@ -122,7 +125,12 @@ Result<PaymentComparison> ComparePayments(const TimelineClient& client, const Cl
   LOCKSTEP_ASSIGN_OR_RETURN(const auto receipts, client.Receipts(cluster.name, "deposits", ids));
   for (std::size_t i = 0; i < ids.size(); ++i) {
     const CustodyRecord::Deposit& deposit = record.deposits[i];
-    if (receipts[i].state == sbe::PaymentState::NONE) {
+    if (receipts[i].state != sbe::PaymentState::NONE) {
+      continue;
+    }
+    if (deposit.is_pending) {
+      result.pending.push_back(deposit);
+    } else {
       result.deposits.push_back(deposit);
       result.differences.push_back(fmt::format("{} lacks deposit {} of {} {}", cluster.name,
                                                deposit.id, deposit.amount, deposit.asset));
@@ -141,7 +149,7 @@ Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterF
     if (!status.ok() && status.code() != StatusCode::kInvalidArgument) {
       return Error(status.code(), status.message());
     }
-    if (status.message().contains("assigned to no account")) {  // error -9023
+    if (status.message().contains(kUnknownAddressCode)) {
       return true;
     }
   }
@@ -160,17 +168,24 @@ Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
     }
   }
   for (const auto& [id, transaction] : comparison.parked) {
-    RestParameters parameters;
-    parameters.Add("id", id).Add("claimant", kParkingClaimant);
     if (!transaction.empty()) {
-      parameters.Add("txId", transaction);
+      LOCKSTEP_RETURN_IF_ERROR(client.PostToCustody(cluster.name, "withdrawal/confirm",
+                                                    ParkedClaim(id).Add("txId", transaction)));
     }
-    LOCKSTEP_RETURN_IF_ERROR(client.PostToCustody(
-        cluster.name, transaction.empty() ? "withdrawal/release" : "withdrawal/confirm",
-        parameters));
   }
   for (const TimelineRequest& payout : comparison.payouts) {
     LOCKSTEP_RETURN_IF_ERROR(client.Send(cluster, payout));
+  }
+  return Status::Ok();
+}
+
+Status RefundUnpaid(const TimelineClient& client, const ClusterFacts& cluster,
+                    const PaymentComparison& comparison) {
+  for (const auto& [id, transaction] : comparison.parked) {
+    if (transaction.empty()) {
+      LOCKSTEP_RETURN_IF_ERROR(
+          client.PostToCustody(cluster.name, "withdrawal/release", ParkedClaim(id)));
+    }
   }
   return Status::Ok();
 }

@@ -18,6 +18,7 @@ struct PaymentComparison {
   std::vector<std::string> differences;
   bool needs_timeline = false;  // the cluster has lost a payment, and has not noticed
   std::vector<CustodyRecord::Deposit> deposits;  // to credit
+  std::vector<CustodyRecord::Deposit> pending;   // in the holdings, but not in the books yet
   // The withdrawals that a timeline parks, each with its transaction; empty: it was not paid.
   std::map<std::uint64_t, std::string> parked;
   std::vector<TimelineRequest> payouts;
@@ -34,9 +35,14 @@ struct PaymentComparison {
                                                   const ClusterFacts& cluster,
                                                   const PaymentComparison& comparison);
 
-// Requires a held cluster that needs no timeline. Adds the refused deposits to `unrepaired`.
+// Books the record's payments. Requires a held cluster that needs no timeline. Adds the refused
+// deposits to `unrepaired`.
 [[nodiscard]] Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
                                     const PaymentComparison& comparison,
                                     std::vector<std::string>& unrepaired);
+
+// Refunds the parked withdrawals that the record lacks.
+[[nodiscard]] Status RefundUnpaid(const TimelineClient& client, const ClusterFacts& cluster,
+                                  const PaymentComparison& comparison);
 
 }  // namespace lockstep

@@ -10,6 +10,7 @@
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/rules.h"
 #include "reconciliation/double_debits.h"
+#include "reconciliation/holdings.h"
 #include "reconciliation/payment_comparison.h"
 #include "reconciliation/timeline_client.h"
 
@@ -81,6 +82,7 @@ class MoneyReconciler {
 
   Status ReadPayments() {
     if (options_.custody) {
+      LOCKSTEP_RETURN_IF_ERROR(ValidateHoldings(Custodian(), *options_.custody));
       LOCKSTEP_ASSIGN_OR_RETURN(payments_,
                                 ComparePayments(client_, Custodian(), *options_.custody));
     }
@@ -146,6 +148,11 @@ class MoneyReconciler {
       LOCKSTEP_RETURN_IF_ERROR(Read());
     }
     LOCKSTEP_RETURN_IF_ERROR(RepairClusters());
+    if (options_.custody) {
+      LOCKSTEP_RETURN_IF_ERROR(
+          CheckHoldings(facts_, Custodian(), *options_.custody, payments_.pending));
+      LOCKSTEP_RETURN_IF_ERROR(RefundUnpaid(client_, Custodian(), payments_));
+    }
     LOCKSTEP_RETURN_IF_ERROR(Collect());
     LOCKSTEP_RETURN_IF_ERROR(RejectWithdrawalsOfDebtors());
     if (timelines != Timelines()) {

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -37,10 +38,12 @@ struct CustodyRecord {
     std::string tag{};
     std::uint64_t account = 0;  // 0: the owner of the address
     std::int64_t time_ms = 0;   // 0: unknown
+    bool is_pending = false;    // it has arrived, and the connector will report it
   };
 
-  std::vector<Withdrawal> withdrawals;
-  std::vector<Deposit> deposits;
+  std::vector<Withdrawal> withdrawals{};
+  std::vector<Deposit> deposits{};
+  std::map<std::string, std::string> holdings{};  // by asset, after these payments
 };
 
 // Returns the body of a successful admin request. kInvalidArgument: the cluster has refused it.
@@ -77,7 +80,8 @@ struct MoneyReport {
 };
 
 // Changes nothing without `apply`. Returns the first error of `call`, or kInvalidArgument for a
-// gap that was not accepted, a possible double debit, and a repair on a cluster under older rules.
+// gap that was not accepted, a possible double debit, holdings below the books, and a repair on a
+// cluster under older rules.
 [[nodiscard]] Result<MoneyReport> ReconcileMoney(const ClusterCall& call,
                                                  const MoneyOptions& options);
 

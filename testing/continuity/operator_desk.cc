@@ -2,8 +2,10 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <iterator>
+#include <map>
 #include <string_view>
 
 #include "base/assert.h"
@@ -178,7 +180,13 @@ Reply OperatorDesk::Announce(ClusterSites& cluster) {
 // The loss of a site must lose no deposit, so the operator looks up deposits only after a worse one.
 CustodyRecord OperatorDesk::ReadCustodyRecord() const {
   CustodyRecord record;
+  std::map<std::string, std::int64_t> holdings = {{"BTC", 0}, {"USDT", 0}};
+  // The operator backs each manual credit, and leaves the funds of a debit that may be lost.
+  for (const auto& adjustment : world_.told.adjustments) {
+    holdings["USDT"] += std::max<std::int64_t>(adjustment.coins, 0);
+  }
   for (const ChainPayment& paid : world_.ChainPayments()) {
+    holdings[paid.asset] += paid.withdrawal != 0 ? -paid.coins : paid.coins;
     const std::string amount = std::to_string(paid.coins);
     if (paid.withdrawal != 0) {
       record.withdrawals.push_back({.id = paid.withdrawal,
@@ -194,6 +202,9 @@ CustodyRecord OperatorDesk::ReadCustodyRecord() const {
                                  .address = paid.address,
                                  .account = paid.account});
     }
+  }
+  for (const auto& [asset, coins] : holdings) {
+    record.holdings[asset] = std::to_string(coins);
   }
   return record;
 }

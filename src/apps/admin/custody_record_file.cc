@@ -1,5 +1,6 @@
 #include "apps/admin/custody_record_file.h"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -33,7 +34,9 @@ class CustodyRecordReader {
       }
       std::size_t kind = 0;
       LOCKSTEP_RETURN_IF_ERROR(table_.ReadWord(kKind, kind));
-      LOCKSTEP_RETURN_IF_ERROR(kind == 0 ? AddWithdrawal() : AddDeposit());
+      LOCKSTEP_RETURN_IF_ERROR(kind == kWithdrawal ? AddWithdrawal()
+                               : kind == kHolding  ? AddHolding()
+                                                   : AddDeposit(kind == kPending));
     }
   }
 
@@ -50,7 +53,9 @@ class CustodyRecordReader {
     kTag,
     kTime
   };
-  static constexpr std::array<std::string_view, 2> kKinds = {"withdrawal", "deposit"};
+  enum Kind : std::uint8_t { kWithdrawal, kDeposit, kPending, kHolding };
+  static constexpr std::array<std::string_view, 4> kKinds = {"withdrawal", "deposit", "pending",
+                                                             "holding"};
   static constexpr std::array kColumns = {TableColumn{.name = "kind", .words = kKinds},
                                           TableColumn{.name = "id"},
                                           TableColumn{.name = "account"},
@@ -73,8 +78,9 @@ class CustodyRecordReader {
                                               : lines_.LineError("the withdrawal is listed twice");
   }
 
-  Status AddDeposit() {
+  Status AddDeposit(bool is_pending) {
     CustodyRecord::Deposit& row = record_.deposits.emplace_back();
+    row.is_pending = is_pending;
     LOCKSTEP_ASSIGN_OR_RETURN(row.id, Text(kId));
     const bool has_exponent = row.id.find_first_not_of("0123456789.,eE+") == std::string::npos &&
                               (row.id.contains("E+") || row.id.contains("e+"));
@@ -96,6 +102,14 @@ class CustodyRecordReader {
                                            : lines_.LineError("the deposit is listed twice");
   }
 
+  Status AddHolding() {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto asset, Text(kAsset));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto amount, Amount(0));
+    return record_.holdings.emplace(asset, amount).second
+               ? Status::Ok()
+               : lines_.LineError("the asset has a second holding: give one total");
+  }
+
   [[nodiscard]] Status Require(bool holds, Column column, const char* problem) const {
     return holds ? Status::Ok() : lines_.LineError(std::string(kColumns[column].name) + problem);
   }
@@ -115,7 +129,7 @@ class CustodyRecordReader {
     return static_cast<std::uint64_t>(id);
   }
 
-  [[nodiscard]] Result<std::string> Amount() const {
+  [[nodiscard]] Result<std::string> Amount(std::int64_t min_units = 1) const {
     constexpr int kScale = 8;
     constexpr std::int64_t kEighteenDigits = 100'000'000'000'000'000;  // too long for the table
     std::int64_t units = 0;
@@ -124,7 +138,7 @@ class CustodyRecordReader {
       return Text(kAmount);
     }
     LOCKSTEP_RETURN_IF_ERROR(table_.ReadNumber(kAmount, kScale, units));
-    LOCKSTEP_RETURN_IF_ERROR(Require(units > 0, kAmount, " must be above 0"));
+    LOCKSTEP_RETURN_IF_ERROR(Require(units >= min_units, kAmount, " must be above 0"));
     return DecimalText(units, kScale);
   }
 
@@ -169,6 +183,17 @@ bool EndsWithinLine(const std::string& path) {
   return last != '\n' && last != '\r';
 }
 
+// Returns empty if each payment's asset has one.
+std::string AssetWithoutHolding(const CustodyRecord& record) {
+  const auto lacks = [&](const auto& row) { return !record.holdings.contains(row.asset); };
+  if (const auto row = std::ranges::find_if(record.withdrawals, lacks);
+      row != record.withdrawals.end()) {
+    return row->asset;
+  }
+  const auto row = std::ranges::find_if(record.deposits, lacks);
+  return row == record.deposits.end() ? "" : row->asset;
+}
+
 // Returns empty if the file looks whole.
 std::string SignOfDamagedRecord(const std::string& path, const CustodyRecord& record) {
   LongIds withdrawals;
@@ -188,7 +213,11 @@ std::string SignOfDamagedRecord(const std::string& path, const CustodyRecord& re
   if (record.withdrawals.empty() && record.deposits.empty()) {
     return "the file has no payments";
   }
-  return EndsWithinLine(path) ? "the last line has no line break, so the file may be cut off" : "";
+  if (EndsWithinLine(path)) {
+    return "the last line has no line break, so the file may be cut off";
+  }
+  const std::string asset = AssetWithoutHolding(record);
+  return asset.empty() ? "" : "no row of the kind 'holding' says how much " + asset + " is left";
 }
 
 }  // namespace

@@ -149,7 +149,7 @@ void AddReconcileCommand(const AdminBuilder& build) {
                      "Debit these lost withdrawals although they may have been debited before");
   const auto is_trusted = std::make_shared<bool>(false);
   command.add_flag("--trust-file", *is_trusted,
-                   "Accept a custody file that looks cut off or rounded");
+                   "Accept a custody file that looks cut off or rounded, or lacks holdings");
   build.CallsVenue(command, [options, custody, is_trusted](const VenueContext& context) {
     return RunReconcile(context, *options, *custody, *is_trusted);
   });

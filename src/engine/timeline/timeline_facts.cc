@@ -125,8 +125,12 @@ bool FindFact(const EngineState& state, FactKind::Value kind, std::uint64_t& ind
       return FindPairFact(state.transfers, index, fact);
     case FactKind::ASSET:
       if (index < state.assets.count()) {
-        const Asset& asset = state.assets[static_cast<std::uint32_t>(index) + 1];
-        fact = {.detail = asset.scale, .asset = asset.id, .name = Unpadded(asset.name)};
+        const std::uint32_t slot = static_cast<std::uint32_t>(index) + 1;
+        const Asset& asset = state.assets[slot];
+        fact = {.detail = asset.scale,
+                .amount = state.ledger.Totals(slot).net_deposits,
+                .asset = asset.id,
+                .name = Unpadded(asset.name)};
         return true;
       }
       return false;
