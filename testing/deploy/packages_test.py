@@ -141,11 +141,11 @@ class Packages(unittest.TestCase):
 
         # These are dpkg's steps when it replaces the unedited settings of release 0.3.
         environment.unlink()
-        settings.write_text(shipped.replace("[operators]", "").replace("[customers]", ""))
+        settings.write_text(shipped.replace("[operators]", "").replace("[customers]", "").replace("[timelines]", ""))
         self.debian.run("/var/lib/dpkg/info/lockstep.preinst", "upgrade", "0.1.0")
         settings.write_text(shipped)
         self.debian.run("/var/lib/dpkg/info/lockstep.postinst", "configure", "0.1.0")
-        self.assertEqual(tomllib.loads(settings.read_text()), {name: part for name, part in tomllib.loads(shipped).items() if name not in ("operators", "customers")})
+        self.assertEqual(tomllib.loads(settings.read_text()), {name: part for name, part in tomllib.loads(shipped).items() if name not in ("operators", "customers", "timelines")})
         self.assertFalse(environment.exists())
         self.debian.run("apt-get", "purge", "--yes", "lockstep")
 
