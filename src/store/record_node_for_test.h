@@ -20,6 +20,7 @@
 #include "net/io_thread.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "protocol/timeline/timeline.h"
 #include "store/log_store.h"
 #include "store/record_handler.h"
 
@@ -69,6 +70,12 @@ class RecordNode {
     };
     return std::make_unique<LogStore>(LogLocation{.service = service, .own_node = link}, Secret(),
                                       clock_);
+  }
+
+  // Call between two requests.
+  void BeginTimeline() {
+    std::array<std::byte, limits::kMaxCommandBytes> buffer{};
+    Apply(EncodeTimelineStep({.kind = sbe::TimelineStepKind::BEGIN, .timeline = 1}, buffer));
   }
 
   DiscardingSink sink;

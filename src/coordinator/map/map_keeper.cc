@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <expected>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -32,6 +33,17 @@ std::unexpected<Status> StoreUnavailable(const Status& problem) {
                "the map cannot be changed right now: " + problem.message());
 }
 
+template <class Row>
+void NoteRemovals(const std::vector<Row>& before, const std::vector<Row>& after,
+                  std::string Row::* name, std::set<std::string>& removed) {
+  for (const Row& row : before) {
+    removed.insert(row.*name);
+  }
+  for (const Row& row : after) {
+    removed.erase(row.*name);
+  }
+}
+
 }  // namespace
 
 MapKeeper::MapKeeper(RecordStore& store, IoThread& loop, const Clock& clock,
@@ -42,6 +54,7 @@ Status MapKeeper::Start() {
   LOCKSTEP_RETURN_IF_ERROR(Read());
   map_ = stored_.map;
   published_ = map_;
+  first_epoch_ = map_.epoch;
   on_change_();
   thread_ = std::thread([this] { Run(); });
   return Status::Ok();
@@ -133,10 +146,20 @@ Status MapKeeper::Read() {
 Status MapKeeper::Refresh() {
   LOCKSTEP_RETURN_IF_ERROR(Read());
   LOCKSTEP_ASSIGN_OR_RETURN(const auto timeline, store_.Timeline());
-  if (std::exchange(timeline_, timeline) != timeline) {
+  if (timeline_.value_or(0) != timeline) {
     is_jump_due_ = true;
+    LOCKSTEP_RETURN_IF_ERROR(Read());  // the first one may have reached the old site
+    if (timeline_) {
+      LOCKSTEP_RETURN_IF_ERROR(NoteFork());
+    }
   }
+  timeline_ = timeline;
   LOCKSTEP_RETURN_IF_ERROR(Restore(published_, false));
+  LOCKSTEP_RETURN_IF_ERROR(JoinFork());
+  if (point_epoch_ != stored_.map.epoch) {
+    LOCKSTEP_ASSIGN_OR_RETURN(point_, store_.Last());
+    point_epoch_ = stored_.map.epoch;
+  }
   std::unique_lock lock(mutex_);
   const std::optional<Offered> offered = std::exchange(offered_, std::nullopt);
   lock.unlock();
@@ -171,6 +194,44 @@ Status MapKeeper::Restore(const PartitionMap& known, bool may_be_fork) {
     }
     LOCKSTEP_RETURN_IF_ERROR(Read());
   }
+  return Status::Ok();
+}
+
+// An older map may simply be an ancestor, which must not bring back what an operator has removed.
+Status MapKeeper::NoteFork() {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto was_at, store_.WasAt(point_));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto has_forgotten, store_.HasForgotten(point_.version));
+  const bool is_continued = (was_at || has_forgotten) && point_epoch_ == published_.epoch;
+  PartitionMap older = stored_.map.epoch < published_.epoch ? stored_.map : published_;
+  if (is_continued || older.epoch < first_epoch_ || !HasGuard(ContinuityGuard::kAdoptNewerMap)) {
+    return Status::Ok();
+  }
+  std::erase_if(older.symbols,
+                [this](const auto& one) { return removed_symbols_.contains(one.symbol); });
+  std::erase_if(older.clusters,
+                [this](const auto& one) { return removed_clusters_.contains(one.name); });
+  fork_ = std::move(older);
+  return Status::Ok();
+}
+
+Status MapKeeper::JoinFork() {
+  while (fork_) {
+    PartitionMap joined = stored_.map;
+    MergeFork(joined, *fork_);
+    if (joined == stored_.map) {
+      break;
+    }
+    joined.epoch = EpochAfter(joined.epoch, true);
+    if (Status written = Write(joined); written.ok()) {
+      LogWarning("coordinator", "the map had forked; joined it with the map of epoch {}",
+                 fork_->epoch);
+      fork_.reset();
+    } else if (written.code() != StatusCode::kAlreadyExists) {
+      return written;
+    }
+    LOCKSTEP_RETURN_IF_ERROR(Read());
+  }
+  fork_.reset();
   return Status::Ok();
 }
 
@@ -217,6 +278,8 @@ void MapKeeper::Publish(const PartitionMap& map) {
     return;
   }
   may_have_forked_ = true;
+  NoteRemovals(published_.symbols, map.symbols, &PlacedSymbol::symbol, removed_symbols_);
+  NoteRemovals(published_.clusters, map.clusters, &PartitionCluster::name, removed_clusters_);
   published_ = map;
   loop_.Post([this, map] {
     map_ = map;

@@ -6,7 +6,9 @@
 // unchanged and changes are rejected.
 //
 // If the store has gone back, the keeper writes the newest map that it knows into it. Some reader
-// may have a still newer one, so the next epoch then jumps to the wall time in milliseconds.
+// may have a still newer one, so the next epoch then jumps to the wall time in milliseconds. A store on
+// another timeline may also hold a fork, because another Coordinator has written to the other site.
+// The map with the higher epoch then takes over what only the other one lists.
 // Threads: any thread may call Problem and Offer; the owner calls Start and Stop; the other methods run on
 // the loop.
 #pragma once
@@ -19,6 +21,7 @@
 #include <functional>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
@@ -82,6 +85,9 @@ class MapKeeper {
   // Reads the store, and restores there what it has lost.
   [[nodiscard]] Status Refresh();
   [[nodiscard]] Status Restore(const PartitionMap& known, bool may_be_fork);
+  // Sets fork_ to the older of the published and the stored map, unless the store has had both.
+  [[nodiscard]] Status NoteFork();
+  [[nodiscard]] Status JoinFork();
   [[nodiscard]] Status Write(const PartitionMap& map);
   [[nodiscard]] std::uint64_t EpochAfter(std::uint64_t epoch, bool jumps) const;
   [[nodiscard]] Result<std::uint64_t> Commit(const Change& change);
@@ -97,9 +103,17 @@ class MapKeeper {
   std::atomic<bool> is_jump_due_ = false;
   // The map has changed since all clusters were last asked, so a node's map may be a fork of it.
   std::atomic<bool> may_have_forked_ = false;
-  PartitionMap published_;      // keeper thread only
-  std::uint64_t timeline_ = 0;  // of the store; keeper thread only
-  Stored stored_;               // keeper thread only
+
+  // Keeper thread only.
+  PartitionMap published_;
+  std::uint64_t first_epoch_ = 0;
+  std::set<std::string> removed_symbols_;  // since that epoch
+  std::set<std::string> removed_clusters_;
+  std::optional<std::uint64_t> timeline_;  // of the store
+  Stored stored_;
+  StorePoint point_;  // of the store, when it had the map of point_epoch_
+  std::uint64_t point_epoch_ = 0;
+  std::optional<PartitionMap> fork_;
 
   mutable std::mutex mutex_;  // guards the following members
   std::condition_variable wake_;

@@ -3,13 +3,18 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <future>
+#include <memory>
+#include <mutex>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "base/clock.h"
 #include "coordinator/map/map_changes.h"
+#include "store/log_store.h"
+#include "store/record_node_for_test.h"
 #include "store/record_store.h"
 #include "store/sqlite_store.h"
 #include "testing/support/temporary_directory.h"
@@ -76,8 +81,9 @@ class MapKeeperTest : public ::testing::Test {
  protected:
   // The parts of one Coordinator: a connection to the store and a loop.
   struct Keeper {
-    explicit Keeper(const std::string& path)
-        : store(std::move(*SqliteStore::Open(path))), keeper(*store, loop, clock, [this] {
+    explicit Keeper(const std::string& path) : Keeper(std::move(*SqliteStore::Open(path))) {}
+    explicit Keeper(std::unique_ptr<RecordStore> opened)
+        : store(std::move(opened)), keeper(*store, loop, clock, [this] {
             if (keeper.map().epoch >= wanted && wanted != 0) {
               wanted = 0;
               seen.set_value();
@@ -90,15 +96,17 @@ class MapKeeperTest : public ::testing::Test {
       loop.Stop();
     }
     Result<std::uint64_t> Apply(const PartitionCluster& cluster) {
+      return Change([cluster](PartitionMap& map) { return SetCluster(map, cluster); });
+    }
+    Result<std::uint64_t> Change(const MapKeeper::Change& change) {
       std::promise<Result<std::uint64_t>> done;
       loop.Post([&] {
-        keeper.Apply([cluster](PartitionMap& map) { return SetCluster(map, cluster); },
-                     [&](const Result<std::uint64_t>& epoch) { done.set_value(epoch); });
+        keeper.Apply(change, [&](const Result<std::uint64_t>& epoch) { done.set_value(epoch); });
       });
       return done.get_future().get();
     }
 
-    std::unique_ptr<SqliteStore> store;
+    std::unique_ptr<RecordStore> store;
     SystemClock clock;
     IoThread loop;
     std::uint64_t wanted = 0;
@@ -155,6 +163,71 @@ TEST_F(MapKeeperTest, ANodesNewerMapIsAdoptedOrMergedWithTheChangesSince) {
   one.loop.Stop();
   EXPECT_EQ(one.keeper.map().clusters.size(), 2U);
   EXPECT_EQ(one.keeper.map().symbols, cached.symbols);
+}
+
+TEST_F(MapKeeperTest, AMapThatWasChangedAtBothSitesKeepsAllListingsAndRemovals) {
+  for (const bool is_old_site_ahead : {false, true}) {
+    RecordNode old_site;
+    RecordNode new_site;
+    new_site.BeginTimeline();
+    std::atomic<RecordNode*> site = &old_site;
+    const auto link = [&](const std::string& request, std::int64_t) {
+      return site.load()->Send(request).body;
+    };
+    const SystemClock clock;
+    Keeper stayer(
+        std::make_unique<LogStore>(LogLocation{.own_node = link}, RecordNode::Secret(), clock));
+    Keeper mover(new_site.Open());
+    const auto list = [](Keeper& keeper, const char* name, std::uint32_t id) {
+      EXPECT_TRUE(keeper.Change(
+          [=](PartitionMap& map) { return PlaceSymbol(map, Symbol(name, id, "A")); }));
+    };
+    for (Keeper* const keeper : {&stayer, &mover}) {
+      keeper->loop.Start();
+      ASSERT_TRUE(keeper->Apply(Cluster("A")));
+      list(*keeper, "GONE", 1);
+    }
+    ASSERT_TRUE(stayer.Change([&](PartitionMap& map) { return RemoveSymbol(map, "GONE"); }));
+    list(stayer, "OLD", 2);
+    if (is_old_site_ahead) {
+      stayer.keeper.Offer(
+          {.epoch = INT64_MAX / 2, .clusters = {Cluster("A")}, .symbols = {Symbol("OLD", 2, "A")}});
+      ASSERT_TRUE(stayer.Apply(Cluster("A")));
+    }
+    list(mover, "NEW", 3);
+    mover.keeper.Stop();
+    site = &new_site;
+    ASSERT_TRUE(stayer.Apply(Cluster("B", "8090")));
+    stayer.loop.Stop();
+    EXPECT_NE(stayer.keeper.map().FindSymbol("OLD"), nullptr);
+    EXPECT_NE(stayer.keeper.map().FindSymbol("NEW"), nullptr);
+    EXPECT_TRUE(!is_old_site_ahead || stayer.keeper.map().FindSymbol("GONE") == nullptr);
+  }
+}
+
+TEST_F(MapKeeperTest, AKeeperThatMissedATimelineBringsNothingBack) {
+  RecordNode node;
+  std::mutex network;
+  const auto link = [&](const std::string& request, std::int64_t) {
+    const std::scoped_lock lock(network);
+    return node.Send(request).body;
+  };
+  const SystemClock clock;
+  Keeper absent(
+      std::make_unique<LogStore>(LogLocation{.own_node = link}, RecordNode::Secret(), clock));
+  absent.loop.Start();
+  ASSERT_TRUE(absent.Apply(Cluster("GONE")));
+  ASSERT_TRUE(absent.Apply(Cluster("GONE")));
+  {
+    const std::scoped_lock cut(network);
+    node.BeginTimeline();
+    Keeper other(node.Open());
+    other.loop.Start();
+    ASSERT_TRUE(other.Change([](PartitionMap& map) { return RemoveCluster(map, "GONE"); }));
+  }
+  ASSERT_TRUE(absent.Apply(Cluster("A")));
+  absent.loop.Stop();
+  EXPECT_EQ(absent.keeper.map().clusters, std::vector{Cluster("A")});
 }
 
 TEST_F(MapKeeperTest, TwoKeepersOnOneStoreSeeAllOfEachOthersChanges) {
