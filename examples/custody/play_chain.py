@@ -120,12 +120,13 @@ class PlayChain:
         """The paid withdrawals, the deposits and the holdings after them, under a header, as `lockstep admin reconcile --custody` reads them."""
         with self._lock:
             rows = self._sql("""
-                SELECT 'withdrawal', withdrawal, account, asset, amount, id, :network, address
+                SELECT 'withdrawal', withdrawal, account, asset, amount, id, :network, address, ''
                 FROM payouts JOIN transfers ON id = transfer LEFT JOIN notes ON payment = CAST(withdrawal AS TEXT)
-                UNION ALL SELECT iif(payment IS NULL AND id IN unreported, 'pending', 'deposit'), id, account, asset, amount, id, :network, address
-                FROM transfers JOIN addresses USING (address) LEFT JOIN notes ON payment = id
-                UNION ALL SELECT 'holding', '', '', asset, amount, '', '', '' FROM holdings""", {"network": self.network})
-            return [("kind", "id", "account", "asset", "amount", "txId", "network", "address"), *map(tuple, rows)]
+                UNION ALL SELECT iif(payment IS NULL AND id IN unreported, 'pending', 'deposit'), id, account, asset, amount, id, :network, address,
+                    strftime('%Y-%m-%dT%H:%M:%SZ', seconds, 'unixepoch')
+                FROM transfers JOIN addresses USING (address) LEFT JOIN arrivals USING (id) LEFT JOIN notes ON payment = id
+                UNION ALL SELECT 'holding', '', '', asset, amount, '', '', '', '' FROM holdings""", {"network": self.network})
+            return [("kind", "id", "account", "asset", "amount", "txId", "network", "address", "time"), *map(tuple, rows)]
 
     @contextlib.contextmanager
     def _transaction(self) -> Iterator[None]:

@@ -75,6 +75,7 @@ struct MoneyReport {
   std::vector<std::string> waiting;      // the clusters that waited, or had closed markets
   std::vector<std::string> differences;  // before the repairs
   std::vector<std::string> unrepaired;   // what the operator must book by hand
+  std::vector<std::string> unlisted;  // markets that the map lacks, as arguments of `symbol place`
   std::vector<Shortfall> shortfalls;
   std::vector<SymbolOwner> owners;
 };

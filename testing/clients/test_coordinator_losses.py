@@ -1,6 +1,7 @@
 """Clusters and their Coordinator go back to copies of their directories, and a cluster is retired."""
 
 import json
+import re
 import shutil
 import subprocess
 
@@ -98,6 +99,13 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
     assert venue.holds(7) == [70, 30] and venue.is_frozen(8) and venue.trades()
     venue.transfer(5)
     assert venue.holds(7) == [65, 35]
+
+
+def test_reconcile_names_a_market_that_the_map_lacks(venue):
+    venue.ask("B", "POST", "symbol", symbol="LOSTUSDT", symbolId=77, baseAsset="BTC", quoteAsset="USDT", priceScale=2, quantityScale=5, cluster="B")
+    advice = re.search(r"UNLISTED: .* lockstep admin (symbol place LOSTUSDT .*)", venue.run("reconcile").stdout)
+    venue.run(advice[1])
+    assert "LOSTUSDT" not in venue.run("reconcile").stdout
 
 
 def test_a_peer_brings_back_the_freeze_and_the_map_that_the_coordinator_has_lost(venue):

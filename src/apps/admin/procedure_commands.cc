@@ -78,6 +78,7 @@ void PrintMoneyReport(const MoneyReport& report, bool is_applied, bool as_json) 
                         json.ListField("differences", report.differences);
                         json.ListField("unrepaired", report.unrepaired);
                         json.ListField("shortfalls", shortfalls);
+                        json.ListField("unlisted", report.unlisted);
                       }));
   }
   const auto print = [](std::string_view label, const std::vector<std::string>& lines) {
@@ -89,6 +90,7 @@ void PrintMoneyReport(const MoneyReport& report, bool is_applied, bool as_json) 
   print("difference: ", report.differences);
   print("NOT REPAIRED: ", report.unrepaired);
   print("SHORTFALL: ", shortfalls);
+  print("UNLISTED: to serve this market, run: lockstep admin symbol place ", report.unlisted);
   if (report.differences.empty() && report.unrepaired.empty()) {
     fmt::print("Nothing differs.\n");
   } else if (is_applied && report.unrepaired.empty()) {

@@ -123,6 +123,25 @@ Status CompareOwners(const ClusterCall& call, const PartitionMap& map,
   return Status::Ok();
 }
 
+// Only an operator knows whether the map has lost a market, or was meant to omit it.
+Result<std::vector<std::string>> FindUnlistedMarkets(const ClusterCall& call,
+                                                     const PartitionMap& map) {
+  std::vector<std::string> unlisted;
+  for (const PartitionCluster& cluster : map.clusters) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto body,
+                              call(cluster.name, HttpMethod::kGet, "/admin/v1/symbols", {}));
+    const rapidjson::Document markets = ParseJson(body);
+    JsonReader(markets).ForEachOf(&markets, "symbols", [&](JsonReader& market) {
+      const std::string symbol = market.Text("symbol");
+      if (map.FindSymbol(symbol) == nullptr && market.Text("status") != "CLOSED") {
+        unlisted.push_back(symbol + " --id " + std::to_string(market.Number("symbolId")) +
+                           " --cluster " + cluster.name);
+      }
+    });
+  }
+  return unlisted;
+}
+
 }  // namespace
 
 Result<MoneyReport> ReconcileExchange(const ClusterCall& call, const PartitionMap* map,
@@ -145,11 +164,13 @@ Result<MoneyReport> ReconcileExchange(const ClusterCall& call, const PartitionMa
     return CompareOwners(call, *map, owners, options.apply, differences);
   };
   options.before_reopening = compare;
+  LOCKSTEP_ASSIGN_OR_RETURN(auto unlisted, FindUnlistedMarkets(call, *map));
   LOCKSTEP_ASSIGN_OR_RETURN(auto report, ReconcileMoney(call, options));
   if (!options.apply) {
     LOCKSTEP_RETURN_IF_ERROR(compare(report.owners));
   }
   report.differences.insert(report.differences.end(), differences.begin(), differences.end());
+  report.unlisted = std::move(unlisted);
   return report;
 }
 
