@@ -133,7 +133,7 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second, std::span<const std::
   if (const auto first = EntryReader(entry).Next();
       first.size() >= kSmallestCommandBytes &&
       ReadMessageHeader(first).template_id == sbe::TimelineStep::sbeTemplateId()) {
-    timelines_.BeginEarly(first);
+    timelines_.StepEarly(first);
   }
   sessions_.RunDueWork(previous_second);
   if (runs_risk) {

@@ -165,7 +165,7 @@ class ExchangeProcess {
   MatchingEngine engine_;
   StateMachineDriver driver_;
   ExchangePools pools_;
-  NodeTimeline timeline_{config_, leadership_, driver_, submit_};
+  NodeTimeline timeline_{config_, leadership_, driver_, clock_.WallNs(), submit_};
   LogClock log_clock_{clock_, driver_};
   LogTimeWatch log_time_watch_{log_clock_, clock_, config_.data_directory};
   // Declared before the log, which checks with history before it removes old entries.

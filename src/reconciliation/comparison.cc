@@ -326,6 +326,11 @@ class ClusterComparer {
           cluster, owner,
           fmt::format("still trades {}, which has migrated to {}", symbol.symbol, owner.name()),
           owner.HorizonOf(symbol.symbol_id) >= symbol.migration);
+      // The owner must skip the ids that this cluster has issued since it went back.
+      if (owner.facts().rules >= kRulesOfTimelines) {
+        Repair(owner, owner,
+               {.kind = Kind::OWN, .number = symbol.migration, .symbol = symbol.symbol_id});
+      }
     } else if (!IsGone(fact)) {
       Report(cluster, owner,
              fmt::format("has orders of {}, which belongs to {}", symbol.symbol, owner.name()),

@@ -11,6 +11,7 @@
 #include <random>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -184,6 +185,40 @@ TEST_F(ReconcilerTest, ATimelineClosesMarketsStopsMoneyAndNeverRepeatsAnId) {
   }
 }
 
+TEST_F(ReconcilerTest, AStartRepeatsNoIdOrAddressAndStopsNothing) {
+  Open();
+  OfferWithdrawals();
+  A().Send("add_deposit_address network=N address=first");
+  const auto snapshot = A().BackUp();
+  const auto serve = [&](int account) {
+    A().Send("new account=1 symbol=1 buy limit price=1 qty=1 gtc");
+    const std::uint64_t order = A().Events<sbe::ExecutionReport>().at(0).orderId();
+    A().Send("transfer_out account=1 asset=2 amount=1 cluster=B");
+    const std::uint64_t tag = A().Events<sbe::TransferReport>().at(0).nextNumber();
+    EXPECT_THAT(Withdraw(5), HasSubstr("approved"));
+    const std::string address =
+        A().Send(fmt::format("assign_deposit_address account={} network=N", account));
+    return std::tuple(order, tag, Facts("A", RowKind::WITHDRAWAL).at(0).number, address);
+  };
+  auto lost = serve(1);
+  EXPECT_THAT(std::get<3>(lost), HasSubstr("first"));
+  for (int start = 1; start <= 2; ++start) {
+    A().RollBack(snapshot);
+    now_ns_ += kNsPerSecond;
+    A().Send(fmt::format("timeline_step run number={} options=16", start));
+    const auto again = serve(2);
+    EXPECT_GT(std::get<0>(again), std::get<0>(lost));
+    EXPECT_NE(std::get<1>(again), std::get<1>(lost));
+    EXPECT_GT(std::get<2>(again), std::get<2>(lost));
+    EXPECT_THAT(std::get<3>(again), HasSubstr("no_unused_address"));
+    EXPECT_EQ(A().engine().Timeline().id, 0U);
+    lost = again;
+  }
+  A().Send("add_deposit_address network=N address=first");
+  A().Send("add_deposit_address network=N address=second");
+  EXPECT_THAT(A().Send("assign_deposit_address account=2 network=N"), HasSubstr("second"));
+}
+
 TEST_F(ReconcilerTest, AnOperatorsStatusOutlastsTheReconciliation) {
   Open();
   A().Restore(A().BackUp());
@@ -281,6 +316,13 @@ TEST_F(ReconcilerTest, AFuturesWalletPaysAndAContractsOrderIdsStayShort) {
               Not(HasSubstr("reject")));
   EXPECT_GT(order_id(), lost);
   EXPECT_LT(order_id(), 1'000'000'000'000U);
+
+  // Ten years of nights.
+  for (int start = 1; start <= 3'650; ++start) {
+    now_ns_ += kNsPerDay;
+    A().Send(fmt::format("timeline_step run number={} options=16", start));
+  }
+  EXPECT_LT(order_id(), 750'000'000'000U);
 }
 
 TEST_F(ReconcilerTest, TheCustodysRecordSettlesLostAndParkedPayments) {
@@ -305,6 +347,47 @@ TEST_F(ReconcilerTest, TheCustodysRecordSettlesLostAndParkedPayments) {
   }
   EXPECT_THAT(Reconcile().unrepaired, ::testing::ElementsAre(HasSubstr("deposit d2")));
   EXPECT_EQ(Holds(1), 1'000 - 10 - 300 + 7);
+  EXPECT_THAT(Withdraw(5), HasSubstr("approved"));
+}
+
+TEST_F(ReconcilerTest, TheHoldingsRevealAWithdrawalThatTheRecordOmits) {
+  Open();
+  OfferWithdrawals();
+  Withdraw(10);
+  A().Send("transfer_out account=2 asset=2 amount=40 cluster=B");
+  Relay("A", "B", false);
+  A().Send("credit_deposit asset=2 network=N target=2 amount=7 external_id=d1");
+  A().Restore(A().BackUp());
+  const CustodyRecord whole{.withdrawals = {{1, 1, "A2", "10", "t1"}, {2, 1, "A2", "300", "t2"}},
+                            .deposits = {{.id = "d1",
+                                          .asset = "A2",
+                                          .network = "N",
+                                          .amount = "7",
+                                          .account = 2,
+                                          .is_pending = true},
+                                         {.id = "d2",
+                                          .asset = "A2",
+                                          .network = "N",
+                                          .amount = "500",
+                                          .account = 2,
+                                          .is_pending = true}},
+                            .holdings = {{"A2", "3197"}}};
+  options_.custody = CustodyRecord{.holdings = {{"A1", "3000"}}};
+  EXPECT_THAT(TryReconcile(true).error().message(), HasSubstr("no holding for withdrawal 1"));
+  options_.custody->holdings = {{"A2", "3000"}, {"A7", "1"}};
+  EXPECT_THAT(TryReconcile(true).error().message(), HasSubstr("holding of A7"));
+
+  options_.custody = whole;
+  options_.custody->withdrawals.clear();
+  EXPECT_THAT(TryReconcile(true).error().message(), HasSubstr("holds 310 A2 less"));
+  options_.custody->withdrawals = {whole.withdrawals[1]};
+  EXPECT_THAT(TryReconcile(true).error().message(), HasSubstr("holds 10 A2 less"));
+  EXPECT_EQ(Facts("A", RowKind::WITHDRAWAL).size(), 1U);
+  EXPECT_THAT(Withdraw(5), HasSubstr("withdrawals_suspended"));
+
+  options_.custody = whole;
+  Reconcile();
+  EXPECT_EQ(Holds(1), 1'000 - 10 - 300);
   EXPECT_THAT(Withdraw(5), HasSubstr("approved"));
 }
 
@@ -355,7 +438,24 @@ TEST_F(ReconcilerTest, ALostMigrationLeavesOneOwnerAndAllFunds) {
   }
 }
 
+TEST_F(ReconcilerTest, TheOwnerSkipsTheIdsOfAClusterThatForgotAMigration) {
+  Open();
+  const auto order_id = [](LossyCluster& cluster) {
+    cluster.Send("new account=1 symbol=1 buy limit price=1 qty=1 gtc");
+    return cluster.Events<sbe::ExecutionReport>().at(0).orderId();
+  };
+  const auto snapshot = A().BackUp();
+  Migrate("A", "B");
+  A().RollBack(snapshot);
+  A().Send("timeline_step run number=1 options=16");
+  const std::uint64_t stray = order_id(A());
+  Reconcile();
+  Transfer(1, 10);
+  EXPECT_GT(order_id(B()), stray);
+}
+
 void ReconcilerTest::PlayRandomly(unsigned seed, bool trades) {
+  options_.custody = CustodyRecord{.holdings = {{"A1", "3000"}, {"A2", "3000"}}};
   std::mt19937 random(seed);
   const auto below = [&](auto end) {
     return static_cast<decltype(end)>(random() % static_cast<unsigned>(end));
@@ -426,6 +526,9 @@ void ReconcilerTest::ExpectAllFunds(const MoneyReport& report, bool trades) {
     }
   }
   EXPECT_THAT(Reconcile().differences, IsEmpty());
+  options_.custody = CustodyRecord{.holdings = {{"A2", "2999"}}};
+  EXPECT_FALSE(TryReconcile(true));
+  options_.custody.reset();
 }
 
 // Clusters go back with and without notice, also in the middle of a reconciliation.

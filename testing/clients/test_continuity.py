@@ -21,6 +21,7 @@ from test_upgrade import unpack
 
 IS_FULL = "LOCKSTEP_CONTINUITY_FULL" in os.environ
 MEMBERS = 3 if IS_FULL else 1
+JUMPED_ID = 10**15
 
 
 def funded_customers(site):
@@ -49,6 +50,10 @@ def is_refused(customer):
     except Rejected as refusal:
         return refusal.code == -2015
     return False
+
+
+def last_order_id(customer):
+    return customer.call("GET", "/api/v3/allOrders", symbol="BTCUSDT")[-1]["orderId"]
 
 
 def seconds_until_done(tasks):
@@ -80,6 +85,15 @@ def test_customers_need_no_particular_host(tmp_path):
                 lost.start("coordinator")
                 for unit in lost.units:
                     lost.await_unit(unit)
+        assert last_order_id(alice) < JUMPED_ID, "a failover is no start"
+        if IS_FULL:
+            for host in site.home:
+                host.units["node"].kill()
+            for host in site.home:
+                host.start("node")
+            trade(alice, bob, "BTCUSDT")
+            assert last_order_id(alice) > JUMPED_ID
+            Customer(site, "dave").deposit(USDT=1)
 
 
 def await_backup(host):

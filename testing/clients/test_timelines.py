@@ -1,6 +1,7 @@
 """A standalone exchange goes back in time without any command that says so."""
 
 import shutil
+import signal
 import subprocess
 
 import pytest
@@ -35,6 +36,11 @@ class Site(Exchange):
     def back_up(self):
         self.restart(lambda: shutil.copytree(self.data, self.copy))
 
+    def snapshot(self):
+        self.process.send_signal(signal.SIGSTOP)
+        shutil.copytree(self.data, self.copy)
+        self.process.send_signal(signal.SIGCONT)
+
     def roll_back(self):
         self.restart(lambda: (shutil.rmtree(self.data), shutil.copytree(self.copy, self.data)))
 
@@ -47,6 +53,12 @@ class Site(Exchange):
 
     def reconcile(self, *options):
         subprocess.run([LOCKSTEP, "admin", "--http", self.address, "--keys", self.data / "dev-keys.json", "reconcile", "--apply", *options], check=True)
+
+
+def net_deposits(admin, asset, after=0):
+    page = admin("GET", "timeline", after=after)
+    found = [row["units"] // 10 ** row["detail"] for row in page["rows"] if (row["kind"], row.get("name")) == ("ASSET", asset)]
+    return found[0] if found else net_deposits(admin, asset, page["next"])
 
 
 def test_each_return_to_a_copy_closes_the_markets_and_repeats_no_id(tmp_path):
@@ -68,6 +80,22 @@ def test_each_return_to_a_copy_closes_the_markets_and_repeats_no_id(tmp_path):
         (site.copy / "original").unlink()
         site.roll_back()
         assert site.timeline()["cause"] == "NONE"
+
+
+def test_a_disk_snapshot_repeats_no_id_and_no_address_without_any_witness(tmp_path):
+    with Site(tmp_path, "[timelines]\nguard_starts = true\n") as site:
+        Operator(site.address, site.keys["admin"]).set_terms("PLAY")
+        lost, given = 0, set()
+        for number, customer in enumerate(("maker", "taker", "maker")):
+            admin = Operator(site.address, site.keys["admin"])
+            admin("POST", "custody/deposit-address", network="PLAY", address=f"play-{number}")
+            if number == 0:  # the snapshot has an unused address
+                site.snapshot()
+            given.add(api_at(site.address, site.keys[customer]).call("GET", "/sapi/v1/capital/deposit/address", coin="USDT")["address"])
+            assert lost < (lost := site.order())
+            assert site.timeline()["cause"] == "NONE"
+            site.roll_back()
+        assert given == {"play-0", "play-1", "play-2"}
 
 
 def test_only_a_reboot_before_a_clean_stop_can_lose_unsynced_entries(tmp_path):
@@ -102,11 +130,12 @@ def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_p
         custody.admin.set_terms("PLAY", withdrawalFee=0)
         custody.admin("POST", "custody/withdrawal-address", accountId=custody.account, network="PLAY", address=HOME)
         expected = custody.admin.free(custody.account) - 200 + 7
+        booked = net_deposits(custody.admin, "USDT")
         custody.withdraw()
         site.back_up()
         custody = Custody(site.address, site.keys)
         with ConnectorProcess(site.address, site.keys["admin"], tmp_path) as connector:
-            connector.chain.send(RESERVE, "USDT", "1000")
+            connector.chain.send(RESERVE, "USDT", str(booked))
             lost = custody.withdraw()
             wait_until(lambda: connector.log.read_text().count(" paid: ") == 2)
             connector.chain.send(custody.capital("GET", "deposit/address", coin="USDT", network="PLAY")["address"], "USDT", "7")
@@ -117,16 +146,22 @@ def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_p
         with ConnectorProcess(site.address, site.keys["admin"], tmp_path):
             wait_until(lambda: site.timeline()["cause"] == "WITNESS")
         assert code_of(custody.withdraw) == -4019
-        (tmp_path / "payments.csv").write_text(play_chain(connector.file, "payments").stdout)
+        record = play_chain(connector.file, "payments").stdout
+        for omitted, refusal in (("withdrawal", "holds 200 USDT less"), ("holding", "how much USDT is left")):
+            (tmp_path / "payments.csv").write_text("".join(line for line in record.splitlines(keepends=True) if not line.startswith(omitted)))
+            with pytest.raises(subprocess.CalledProcessError):
+                site.reconcile("--custody", tmp_path / "payments.csv")
+            assert refusal in capfd.readouterr().err and code_of(custody.withdraw) == -4019
+        (tmp_path / "payments.csv").write_text(record)
         by_hand = {"accountId": custody.account, "asset": "USDT", "amount": 100, "source": 77}
         custody.admin("POST", "withdrawal", number=1, **by_hand)
         with pytest.raises(subprocess.CalledProcessError):
             site.reconcile("--custody", tmp_path / "payments.csv")
-        assert "an operator has debited 100" in capfd.readouterr().err and not site.timeline()["held"]
+        assert "an operator has debited 100" in capfd.readouterr().err
         custody.admin("POST", "deposit", number=2, **by_hand)
         for options in (["--debit", str(lost)], []):
             site.reconcile("--custody", tmp_path / "payments.csv", *options)
             assert custody.admin.free(custody.account) == expected
         with ConnectorProcess(site.address, site.keys["admin"], tmp_path):
             custody.withdraw()
-            wait_until(lambda: connector.chain.holdings() == {"USDT": 707})
+            wait_until(lambda: connector.chain.holdings() == {"USDT": booked - 300 + 7})

@@ -97,6 +97,8 @@ constexpr auto kOmissions = std::to_array<Omission>({
     {"TimelineIds", ContinuityGuard::kTimelineIds, 34},
     {"TimelineMoney", ContinuityGuard::kTimelineMoney, 30},
     {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 30},
+    {"StartIds", ContinuityGuard::kStartIds, 8},
+    {"StartAddresses", ContinuityGuard::kStartAddresses, 8},
     {"PointCheck", ContinuityGuard::kPointCheck, 89},
     {"OffsiteFork", ContinuityGuard::kOffsiteFork, 103},
     {"TransferHash", ContinuityGuard::kTransferHash, 120},

@@ -300,12 +300,16 @@ class Leader final : public HttpHandler {
                                 },
                             .submit = [this](auto command) { return commands_.TryWrite(command); },
                             .random = [] { return Sim().Entropy(); },
-                            .closes_markets = site_.closes_markets}};
+                            .closes_markets = site_.closes_markets,
+                            .started_ns = Sim().wall_ns()}};
 };
 
 }  // namespace
 
-Status RunNode(Host& host, SiteState& site) { return Leader(host, site).Run(); }
+Status RunNode(Host& host, SiteState& site) {
+  Sim().Wait(&site, Sim().Between(1, 5'000) * kNsPerUs);  // no two hosts start at the same instant
+  return Leader(host, site).Run();
+}
 
 std::shared_ptr<LogEntry> MakeSeed(const EntryLog& log, const EntryLog& backup) {
   DiscardingSink sink;

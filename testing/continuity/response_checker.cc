@@ -117,14 +117,6 @@ void ResponseChecker::CheckIds(ClusterSites& cluster, std::string_view path, con
            {MemberOf(response, "position"), cluster.state().log.back()});
   } else if (path == "/admin/v1/moves/step" && SentParameter(call, "step") == "EXPORT_DONE") {
     world_.report.Count("migration");
-
-  } else if (loss.is_unheard) {
-    // The cluster cannot know which ids it has used, and a symbol that leaves takes its ids along.
-    if (SentParameter(call, "step") == "EXPORT_SYMBOL") {
-      const std::string suffix =
-          " of " + world_.told.listings.at(std::stoul(SentParameter(call, "symbolId")) - 1).symbol;
-      std::erase_if(meanings_, [&](const auto& one) { return one.first.ends_with(suffix); });
-    }
   } else if (path.ends_with("/withdraw/apply")) {
     Define("withdrawal " + MemberOf(response, "id"), {call.target, nullptr});
   } else if (path.ends_with("/order") && response.contains("orderId")) {
@@ -132,7 +124,7 @@ void ResponseChecker::CheckIds(ClusterSites& cluster, std::string_view path, con
     Define(fmt::format("order {} of {}", MemberOf(response, "orderId"), symbol),
            {call.target, nullptr});
     // A symbol that was listed or has arrived since the loss has no revived orders.
-    world_.report.Require(!loss.stops_orders || !loss.stops_transfers ||
+    world_.report.Require(loss.is_unheard || !loss.stops_orders || !loss.stops_transfers ||
                               symbol.starts_with("NEW") ||
                               NumberOf(SentParameter(call, "timestamp")) * kNsPerUs < loss.wall_ns,
                           fmt::format("5: {} trades before it is reconciled", cluster.name()));

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -32,8 +33,11 @@ std::int64_t NextNumber() {
 }
 
 class Replica {
+  const std::optional<std::int64_t> started_ns_;
+
  public:
-  explicit Replica(const Log& earlier = {}) {
+  explicit Replica(const Log& earlier = {}, std::optional<std::int64_t> started_ns = {})
+      : started_ns_(started_ns) {
     engine_.SetTimelineListener(keeper);
     Follow(earlier);
   }
@@ -75,7 +79,8 @@ class Replica {
                                submitted_.emplace_back(command.begin(), command.end());
                                return true;
                              },
-                         .random = [] { return static_cast<std::uint64_t>(NextNumber()); }}};
+                         .random = [] { return static_cast<std::uint64_t>(NextNumber()); },
+                         .started_ns = started_ns_}};
 
  private:
   void Append(const std::function<void(EntryBuilder&)>& fill) {
@@ -201,8 +206,21 @@ TEST_F(TimelineKeeperTest, ANotedLossBeginsOneTimelineWhicheverMemberLeads) {
   EXPECT_FALSE(other.keeper.loss());
 }
 
+TEST_F(TimelineKeeperTest, IdsJumpOnlyIfAllNodesHaveStarted) {
+  Replica restarted(first_.log, NextNumber());
+  Replica follower(first_.log, NextNumber());
+  restarted.Lead();
+  const TimelineState started = restarted.keeper.state();
+  EXPECT_NE(started.id_floor, 0U);
+  EXPECT_EQ(started.id, 0U);
+  restarted.Lead();
+  follower.Follow(restarted.log);
+  follower.Lead();
+  EXPECT_EQ(follower.keeper.state().id_floor, started.id_floor);
+}
+
 TEST_F(TimelineKeeperTest, OlderRulesGetNoNewCommands) {
-  Replica old;
+  Replica old({}, INT64_MAX);
   old.Execute("activate_rules rules=8 known_by_all=8");
   old.keeper.SetLoss({.cause = TimelineCause::kRestore, .position = old.position()});
   old.Lead();

@@ -87,6 +87,7 @@ share_market_streams = true
 [timelines]
 close_markets = true
 detect_copies = true
+guard_starts = true
 
 [tls]
 certificate = "/etc/lockstep/chain.pem"

@@ -72,8 +72,8 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   ++state_.customers.Payments(account).transfers;
   pair = pair == 0 ? state_.transfers.AddPair(target) : pair;
   const std::int64_t amount = std::min(free, codec.amount());
-  const std::uint64_t timeline = TimelineOf(state_).id;
-  const auto tag = static_cast<std::uint16_t>(timeline == 0 ? 0 : timeline % UINT16_MAX + 1);
+  const std::uint64_t id_floor = TimelineOf(state_).id_floor;
+  const auto tag = static_cast<std::uint16_t>(id_floor == 0 ? 0 : id_floor % UINT16_MAX + 1);
   const std::uint64_t number =
       state_.transfers.Send({.number = 0,
                              .account = current_.context.account,

@@ -17,6 +17,18 @@ std::uint64_t IdOfTime(std::int64_t time_ns) {
   return static_cast<std::uint64_t>(time_ns / kNsPerUs);
 }
 
+bool HasCustody(const EngineState& state) {
+  return state.custody != nullptr && !state.custody->terms.rows().empty();
+}
+
+// An unused address may have been given to a customer, whose deposits would reach another.
+void RetireUnusedAddresses(CustodyTables& custody) {
+  for (auto [key, pool] : custody.pools.rows()) {
+    pool.assigned = pool.supplied;
+    custody.pools.Put(key, pool);
+  }
+}
+
 void GuardCustody(EngineState& state) {
   CustodyTables& custody = *state.custody;
   // A lost withdrawal is back in its account, and could be withdrawn again.
@@ -36,28 +48,48 @@ void GuardCustody(EngineState& state) {
       custody.withdrawals.Put(key, withdrawal);
     }
   }
-  // An unused address may have been given to a customer, whose deposits would reach another.
-  for (auto [key, pool] : custody.pools.rows()) {
-    pool.assigned = pool.supplied;
-    custody.pools.Put(key, pool);
-  }
+  RetireUnusedAddresses(custody);
 }
 
 // A contract's order ids have only twelve digits, because an algo id also holds the contract. They
 // advance by 100 for each second since the last jump, and by 100,000 for each second without entries.
+// The second term takes at most one of `shares` parts of the remaining ids.
 std::uint64_t JumpedContractOrderId(const EngineState& state, std::uint64_t last,
-                                    std::uint64_t since_last_jump_us) {
+                                    std::uint64_t since_last_jump_us, std::uint64_t shares) {
   constexpr std::uint64_t kEnd = 1'000'000'000'000;
-  const std::uint64_t jump = since_last_jump_us / kMicrosecondsPerContractOrder +
-                             IdOfTime(state.clock.now_ns - state.clock.previous_ns) / 10;
-  return last + std::min(jump, (kEnd - std::min(last, kEnd)) / 2);
+  const std::uint64_t remaining = kEnd - std::min(last, kEnd);
+  const std::uint64_t jump =
+      since_last_jump_us / kMicrosecondsPerContractOrder +
+      std::min(IdOfTime(state.clock.now_ns - state.clock.previous_ns) / 10, remaining / shares);
+  return last + std::min(jump, remaining / 2);
+}
+
+void RaiseIdFloor(EngineState& state, std::uint64_t contract_shares) {
+  std::uint64_t& floor = OpenTimeline(state).current.id_floor;
+  const std::uint64_t previous = floor;
+  floor = std::max(previous + 1, IdOfTime(state.clock.now_ns));
+  for (const SymbolSlot slot : state.symbols.slots()) {
+    Symbol& symbol = state.symbols[slot];
+    const std::uint64_t last_order = symbol.record.last_order_id;
+    // The hash of a frozen symbol covers its ids, so they jump when it opens.
+    if (!state.migrations.IsElsewhere(symbol.record.id)) {
+      state.symbols.RaiseIds(symbol, floor);
+    }
+    if (symbol.is_contract) {
+      state.symbols.SetLastOrderId(
+          symbol, JumpedContractOrderId(state, last_order, floor - previous, contract_shares));
+    }
+  }
+  if (state.custody != nullptr) {
+    state.custody->last_payment_id = std::max(state.custody->last_payment_id, floor);
+  }
 }
 
 }  // namespace
 
 GuardedParts GuardLostTail(EngineState& state) {
   const GuardedParts guarded{
-      .custody = state.custody != nullptr && !state.custody->terms.rows().empty(),
+      .custody = HasCustody(state),
       .sessions = state.sessions != nullptr && !state.sessions->sessions.rows().empty()};
   if (guarded.custody && HasGuard(ContinuityGuard::kTimelineCustody)) {
     GuardCustody(state);
@@ -78,27 +110,22 @@ GuardedParts GuardLostTail(EngineState& state) {
 }
 
 void JumpIds(EngineState& state) {
-  if (!HasGuard(ContinuityGuard::kTimelineIds)) {
-    return;
+  if (HasGuard(ContinuityGuard::kTimelineIds)) {
+    RaiseIdFloor(state, 2);
   }
-  std::uint64_t& floor = OpenTimeline(state).current.id_floor;
-  const std::uint64_t previous = floor;
-  floor = std::max(previous + 1, IdOfTime(state.clock.now_ns));
-  for (const SymbolSlot slot : state.symbols.slots()) {
-    Symbol& symbol = state.symbols[slot];
-    const std::uint64_t last_order = symbol.record.last_order_id;
-    // The hash of a frozen symbol covers its ids, so they jump when it opens.
-    if (!state.migrations.IsElsewhere(symbol.record.id)) {
-      state.symbols.RaiseIds(symbol, floor);
-    }
-    if (symbol.is_contract) {
-      state.symbols.SetLastOrderId(symbol,
-                                   JumpedContractOrderId(state, last_order, floor - previous));
-    }
+}
+
+GuardedParts GuardStart(EngineState& state) {
+  // An exchange that is stopped every night must not use up a contract's ids.
+  constexpr std::uint64_t kContractShares = 4'096;
+  if (HasGuard(ContinuityGuard::kStartIds)) {
+    RaiseIdFloor(state, kContractShares);
   }
-  if (state.custody != nullptr) {
-    state.custody->last_payment_id = std::max(state.custody->last_payment_id, floor);
+  const GuardedParts guarded{.custody = HasCustody(state)};
+  if (guarded.custody && HasGuard(ContinuityGuard::kStartAddresses)) {
+    RetireUnusedAddresses(*state.custody);
   }
+  return guarded;
 }
 
 }  // namespace lockstep

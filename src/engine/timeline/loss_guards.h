@@ -18,4 +18,8 @@ GuardedParts GuardLostTail(EngineState& state);
 // Moves the ids of orders, trades and payments beyond any that may be lost.
 void JumpIds(EngineState& state);
 
+// The part of both guards that stops nothing, for a start that has probably lost no entry: moves the
+// ids and retires the unused deposit addresses. Writes no event.
+GuardedParts GuardStart(EngineState& state);
+
 }  // namespace lockstep

@@ -77,16 +77,20 @@ RejectReason TimelineCommands::Step(std::span<const std::byte> command) {
   return reason;
 }
 
-void TimelineCommands::BeginEarly(std::span<const std::byte> command) {
+void TimelineCommands::StepEarly(std::span<const std::byte> command) {
   if (CheckUnusualShape(state_.rules(), command) != ShapeError::kNone) {
     return;
   }
   CommandHeaderView header{};
   ReadCommandHeader(command, header);
   const auto step = DecodeTimelineStep(command);
-  if (step && step->kind == sbe::TimelineStepKind::BEGIN &&
-      (header.request_id_high | header.request_id_low) == 0) {
+  if (!step || (header.request_id_high | header.request_id_low) != 0) {
+    return;
+  }
+  if (step->kind == sbe::TimelineStepKind::BEGIN) {
     Begin(*step);
+  } else if (step->kind == sbe::TimelineStepKind::RUN) {
+    Run(*step);
   }
 }
 
@@ -106,9 +110,7 @@ RejectReason TimelineCommands::Execute(const TimelineRequest& step, std::int64_t
       Begin(step);
       break;
     case Kind::RUN:
-      if (step.number != tables.NewestRun()) {
-        tables.AddRun({.id = step.number, .position = state_.clock.previous_position});
-      }
+      Run(step);
       break;
     case Kind::ACTION:
       tables.current.last_action = std::max(before.last_action, step.number);
@@ -154,13 +156,28 @@ void TimelineCommands::Begin(const TimelineRequest& step) {
   timeline.cause = step.cause;
   timeline.money_waits = 1;
   if (GuardLostTail(state_).custody) {
-    for (const auto& row : state_.custody->terms.rows()) {
-      WriteCustodyTerms(reporter_.events(), *state_.custody, row.value);
-    }
+    ReportTerms();
   }
   JumpIds(state_);
   if ((step.options & kTimelineClosesMarkets) != 0) {
     CloseMarkets();
+  }
+}
+
+void TimelineCommands::Run(const TimelineRequest& step) {
+  TimelineTables& tables = OpenTimeline(state_);
+  if (step.number == tables.NewestRun()) {
+    return;
+  }
+  tables.AddRun({.id = step.number, .position = state_.clock.previous_position});
+  if ((step.options & kTimelineAfterStart) != 0 && GuardStart(state_).custody) {
+    ReportTerms();
+  }
+}
+
+void TimelineCommands::ReportTerms() {
+  for (const auto& row : state_.custody->terms.rows()) {
+    WriteCustodyTerms(reporter_.events(), *state_.custody, row.value);
   }
 }
 
@@ -223,12 +240,14 @@ void TimelineCommands::Resume(bool resumes_withdrawals) {
 RejectReason TimelineCommands::Own(const TimelineRequest& step) {
   const bool was_elsewhere = state_.migrations.IsElsewhere(step.symbol);
   const RejectReason reason = migrations_.Own(step.symbol, step.number);
-  if (reason == RejectReason::NONE && was_elsewhere) {
-    // The other cluster may have traded the symbol in its lost tail.
+  if (reason == RejectReason::NONE) {
+    // Another cluster may have traded the symbol in its lost tail, or after it went back.
     const SymbolSlot slot = state_.symbols.Find(step.symbol);
     state_.symbols.RaiseIds(state_.symbols[slot],
                             static_cast<std::uint64_t>(state_.clock.now_ns / kNsPerUs));
-    CloseMarket(slot);
+    if (was_elsewhere) {
+      CloseMarket(slot);
+    }
   }
   return reason;
 }

@@ -37,14 +37,16 @@ class TimelineCommands {
 
   // Ends with a TimelineReport, or returns the reason for which the caller writes a Reject.
   [[gnu::cold, gnu::noinline]] RejectReason Step(std::span<const std::byte> command);
-  // If an entry's first command is a node's BEGIN, executes it ahead of the entry's due work.
-  [[gnu::cold, gnu::noinline]] void BeginEarly(std::span<const std::byte> command);
+  // If an entry's first command is a node's BEGIN or RUN, executes it ahead of the entry's due work.
+  [[gnu::cold, gnu::noinline]] void StepEarly(std::span<const std::byte> command);
   // An operator has set the market's status, so RESUME leaves it alone.
   void ForgetClosure(std::uint32_t symbol_id);
 
  private:
   RejectReason Execute(const TimelineRequest& step, std::int64_t& result);
   void Begin(const TimelineRequest& step);
+  void Run(const TimelineRequest& step);
+  void ReportTerms();
   void CloseMarkets();
   void CloseMarket(SymbolSlot slot);
   void Resume(bool resumes_withdrawals);

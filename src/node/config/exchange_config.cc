@@ -205,6 +205,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"coordinator", "cluster", setting::Text(config.coordinator.cluster)},
       {"timelines", "close_markets", setting::Flag(config.timelines.closes_markets)},
       {"timelines", "detect_copies", setting::Flag(config.timelines.detects_copies)},
+      {"timelines", "guard_starts", setting::Flag(config.timelines.guards_starts)},
       {"journal", "sync", setting::Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
       {"journal", "segment_mib",

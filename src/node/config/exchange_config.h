@@ -76,6 +76,8 @@ struct TimelineConfig {
   std::optional<bool> closes_markets;
   // Whether a copy of the data directory counts as a rollback.
   bool detects_copies = false;
+  // Whether a start of all nodes skips the ids and addresses that a lost tail may have used.
+  bool guards_starts = false;
 };
 
 struct FixConfig {

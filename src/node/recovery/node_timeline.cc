@@ -1,5 +1,6 @@
 #include "node/recovery/node_timeline.h"
 
+#include <optional>
 #include <random>
 #include <utility>
 
@@ -24,7 +25,7 @@ std::uint64_t RandomTimelineBits() {
 }  // namespace
 
 NodeTimeline::NodeTimeline(const ExchangeConfig& config, const Leadership& leadership,
-                           const StateMachineDriver& driver,
+                           const StateMachineDriver& driver, std::int64_t started_ns,
                            std::function<bool(std::span<const std::byte> command)> submit)
     : directory_(config.data_directory),
       keeper_({.progress =
@@ -36,7 +37,9 @@ NodeTimeline::NodeTimeline(const ExchangeConfig& config, const Leadership& leade
                    },
                .submit = std::move(submit),
                .random = RandomTimelineBits,
-               .closes_markets = config.timelines.closes_markets}) {}
+               .closes_markets = config.timelines.closes_markets,
+               .started_ns =
+                   config.timelines.guards_starts ? std::optional(started_ns) : std::nullopt}) {}
 
 Status NodeTimeline::Open() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto loss, ReadLossNote(directory_));

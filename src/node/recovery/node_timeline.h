@@ -24,9 +24,9 @@ namespace lockstep {
 
 class NodeTimeline {
  public:
-  // The references must outlive this object.
+  // The references must outlive this object. `started_ns` is the time of the process's start.
   NodeTimeline(const ExchangeConfig& config, const Leadership& leadership,
-               const StateMachineDriver& driver,
+               const StateMachineDriver& driver, std::int64_t started_ns,
                std::function<bool(std::span<const std::byte> command)> submit);
 
   // Reads the note of a seed or an earlier run. kCorruption, kIoError.

@@ -27,6 +27,10 @@ enum class ContinuityGuard : std::uint8_t {
   kTimelineMoney,    // suspends transfers and migrations
   kTimelineMarkets,  // closes the markets
 
+  // What the first run after a start does, because the disks may have gone back.
+  kStartIds,        // moves ids beyond any that may be lost
+  kStartAddresses,  // retires unused addresses
+
   // Witnesses of a silent rollback.
   kPointCheck,    // a cluster that lacks the caller's point executes nothing
   kOffsiteFork,   // a standby or backup store that is ahead or has forked confirms nothing

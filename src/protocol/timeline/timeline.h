@@ -78,6 +78,7 @@ inline constexpr std::uint8_t kTimelineClosesMarkets = 1;       // BEGIN, HOLD
 inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
 inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
 inline constexpr std::uint8_t kTimelineCredited = 8;            // END
+inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN
 
 using ClusterName = FixedText<kMaxClusterNameBytes>;
 
@@ -125,7 +126,7 @@ inline std::span<std::byte> EncodeTimelineStep(const TimelineRequest& step,
 
 // One thing that a cluster knows. By kind:
 //   PAIR        peer, name; state 1: sent, 0: received; the last number; detail: the settled number
-//   ASSET       asset, name; detail: its scale
+//   ASSET       asset, name; detail: its scale; amount: the net deposits
 //   SYMBOL      symbol, name; state: a SymbolRole; the last migration's peer, number and (detail) parts
 //   OPEN        a transfer under way: peer, number, account, asset, amount
 //   REFUSED     the same for a transfer that this cluster has refused

@@ -69,13 +69,19 @@ class ClusterFaults:
         self.operator.reconcile()
 
     def _start_from_disk_snapshot(self) -> None:
-        """Ids repeat until a witness calls (docs/timelines.md#limits), so customers stay away for that moment."""
-        edge = self.installation.services["edge"]
-        edge.cut_off()
+        """Customers carry on before any witness has called."""
         self.cluster.node.roll_back(keeping="original")
-        self._start()
+        self.cluster.standby.cut_off()
+        witnesses = [host for name, host in self.installation.services.items() if name.endswith(("coordinator", "connector"))]
+        for host in witnesses:
+            host.cut_off()
+        self.cluster.node.start()
+        self.cluster.await_leader()
+        self.workload.try_everything()
+        for host in (self.cluster.standby, *witnesses):
+            host.reconnect()
         insist(lambda: require(self.operator.at(self.cluster.name, "GET", "timeline")["timeline"], "no witness has noticed the rollback"))
-        edge.reconnect()
+        self.workload.history.losses[-1].noticed = time.monotonic()
 
     def _restore(self) -> None:
         """Goes back to a position in the backup store, or in the variant to a single backup."""

@@ -58,15 +58,21 @@ void TimelineKeeper::OpenEpoch(std::uint64_t epoch, EntryBuilder& entry) {
     LOCKSTEP_ASSERT(fits);
   };
   const std::scoped_lock lock(mutex_);
-  if (const Progress now = parts_.progress();
-      now.rules >= kRulesOfTimelines && IsLossOpen(loss_, now)) {
+  const Progress now = parts_.progress();
+  const bool has_timelines = now.rules >= kRulesOfTimelines;
+  const bool begins = has_timelines && IsLossOpen(loss_, now);
+  if (begins) {
     add(BeginRequest(loss_));
   }
+  const bool guards_start =
+      has_timelines && !begins && parts_.started_ns && now.time_ns < *parts_.started_ns;
   epoch_ = epoch;
   run_ = NewId();
-  is_run_submitted_ = !view_.runs().empty();
+  is_run_submitted_ = guards_start || !view_.runs().empty();
   if (is_run_submitted_) {
-    add({.kind = sbe::TimelineStepKind::RUN, .number = run_});
+    add({.kind = sbe::TimelineStepKind::RUN,
+         .number = run_,
+         .options = guards_start ? kTimelineAfterStart : std::uint8_t{0}});
   }
 }
 

@@ -3,6 +3,9 @@
 // The first run is logged when a witness first asks for a point. From then on each ingress epoch
 // opens with a new run, so a log that has gone back never extends an old one. The engine ignores
 // repeats of both commands.
+//
+// A disk snapshot that is put back leaves no trace, but the nodes must start again. So a node that
+// guards starts also logs a run if no entry is as new as its process.
 // Threads: any.
 #pragma once
 
@@ -36,7 +39,8 @@ class TimelineKeeper final : public TimelineListener {
     // Writes to the ingress ring. Returns false if the ring is full.
     std::function<bool(std::span<const std::byte> command)> submit;
     std::function<std::uint64_t()> random;
-    std::optional<bool> closes_markets{};  // unset: only after a promotion
+    std::optional<bool> closes_markets{};      // unset: only after a promotion
+    std::optional<std::int64_t> started_ns{};  // in log time; unset: starts are not guarded
   };
   enum class Finding : std::uint8_t {
     kPresent,     // or lost, but a timeline has begun since
