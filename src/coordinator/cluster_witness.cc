@@ -178,6 +178,10 @@ void ClusterWitness::ReadPages(std::size_t index) {
 }
 
 void ClusterWitness::Judge() {
+  // A cluster that began to wait during the reads may know more than a peer that was read earlier.
+  if (!std::ranges::is_partitioned(compared_, IsWaiting)) {
+    return;
+  }
   const ClusterComparison comparison = CompareClusters(compared_, Motion::kMoving);
   const bool has_all = std::ranges::all_of(clusters_, [&](const std::string& cluster) {
     return std::ranges::count(compared_, cluster, &ClusterFacts::name) != 0;
