@@ -249,6 +249,7 @@ Result<std::uint64_t> ActionQueue::Append(const Members& members, QueuedAction a
       return Status::Ok();
     }
     AdoptMembers(head, members);
+    LOCKSTEP_ASSIGN_OR_RETURN(action.store_timeline, store_.Timeline());
     return AddAction(store_, head, writes, action);
   });
   return status.ok() ? Result<std::uint64_t>(action.number) : std::unexpected(status);
@@ -290,8 +291,9 @@ Result<std::int64_t> ActionQueue::RecordAttempt(const Due& due, std::int64_t now
     }
     QueuePlace& place = entry->second;
     if (place.tried != action.number) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto timeline, store_.Timeline());
       place.tried = action.number;
-      place.tried_ms = now_ms;
+      place.tried_ms = timeline == action.store_timeline ? now_ms : action.time_ms;
     }
     first_ms = place.tried_ms;
     return Status::Ok();

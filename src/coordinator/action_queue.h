@@ -55,7 +55,8 @@ class ActionQueue {
   // Returns each cluster, with its next action if it has one.
   [[nodiscard]] Result<std::vector<Due>> Next(const Members& members);
   // Stores `now_ms` if no Coordinator has tried to deliver due.action yet, and returns the time of
-  // the first attempt. kNotFound: the action is no longer due.
+  // the first attempt. If the store may have lost an attempt, that is the time of the action.
+  // kNotFound: the action is no longer due.
   [[nodiscard]] Result<std::int64_t> RecordAttempt(const Due& due, std::int64_t now_ms);
   // Records a final outcome and advances its cluster, unless another Coordinator was faster
   // or the queue has lost the action.

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "gateway/admin/actions/admin_endpoint.h"
+#include "store/record_node_for_test.h"
 #include "store/sqlite_store.h"
 #include "testing/support/temporary_directory.h"
 
@@ -84,6 +85,17 @@ TEST_F(ActionQueueTest, KeepsTheTimeOfTheFirstAttemptForEachClusterAndAction) {
   Add(AdminEndpointId::kCancelOrders);
   EXPECT_FALSE(queue_.RecordAttempt(due.front(), 40).has_value());
   EXPECT_EQ(queue_.RecordAttempt(queue_.Next(members_)->front(), 50).value(), 50);
+}
+
+TEST_F(ActionQueueTest, AfterALossAnActionMayHaveBeenTriedSinceItWasQueued) {
+  Add(AdminEndpointId::kCancelOrders);
+  RecordNode node;
+  const auto log = node.Open();
+  ActionQueue queue(*log);
+  ASSERT_TRUE(queue.Append(members_, last_));
+  const auto due = queue.Next(members_).value();
+  node.BeginTimeline();
+  EXPECT_EQ(queue.RecordAttempt(due.front(), INT64_MAX).value(), due.front().action->time_ms);
 }
 
 TEST_F(ActionQueueTest, ARecentDuplicateIsNotQueuedAgain) {

@@ -40,6 +40,7 @@ std::string ToJson(const QueuedAction& action) {
     });
     json.Field("request", action.request);
     json.Field("ordered", action.is_ordered);
+    json.Field("storeTimeline", action.store_timeline);
     json.Field("nonce", action.nonce);
     json.ObjectsField("outcomes", action.outcomes, [&](const ClusterOutcome& outcome) {
       json.Field("cluster", outcome.cluster);
@@ -64,6 +65,7 @@ Result<QueuedAction> ParseQueuedAction(std::string_view text) {
                    [&](JsonReader& one) { to.parameters[one.Text("name")] = one.Text("value"); });
     to.request = reader.Text("request");
     to.is_ordered = reader.Flag("ordered");
+    reader.Take("storeTimeline", to.store_timeline);
     to.nonce = reader.Text("nonce");
     reader.ForEach("outcomes", [&](JsonReader& one) {
       const auto* const state = std::ranges::find(kDeliveryStates, one.Text("state"));

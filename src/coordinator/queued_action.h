@@ -38,6 +38,7 @@ struct QueuedAction {
   std::vector<ClusterOutcome> outcomes = {};
   // No earlier action has this time or a later one. False if an older version wrote the record.
   bool is_ordered = false;
+  std::uint64_t store_timeline = 0;  // when the operator queued it
 
   // What a cluster logs once it has executed the action; 0: nothing. It is the time, because a
   // restored queue reuses its numbers.
