@@ -33,6 +33,16 @@ bool AwaitsComparison(const ClusterFacts& facts) {
   return facts.state.money_waits != 0 && facts.state.is_held == 0;
 }
 
+std::vector<std::uint64_t> TransferNumbersOf(const ClusterFacts& facts) {
+  std::vector<std::uint64_t> numbers;
+  for (const TimelineFact& fact : facts.rows) {
+    if (fact.kind == sbe::TimelineRowKind::PAIR) {
+      numbers.insert(numbers.end(), {fact.number, fact.detail});
+    }
+  }
+  return numbers;
+}
+
 }  // namespace
 
 ClusterWitness::ClusterWitness(IoThread& loop, OperatorCalls& calls) : loop_(loop), calls_(calls) {
@@ -158,9 +168,8 @@ void ClusterWitness::Compare() {
 
 void ClusterWitness::ReadPages(std::size_t index) {
   if (index == compared_.size()) {
-    Judge();
-    compared_.clear();
-    return loop_.After(kPauseAfterComparison, [this] { is_comparing_ = false; });
+    // A cluster that began to wait during the reads may know more than a peer that was read earlier.
+    return std::ranges::is_partitioned(compared_, IsWaiting) ? Confirm(0) : EndComparison();
   }
   RestParameters parameters;
   if (compared_[index].next != 0) {
@@ -177,11 +186,27 @@ void ClusterWitness::ReadPages(std::size_t index) {
               });
 }
 
-void ClusterWitness::Judge() {
-  // A cluster that began to wait during the reads may know more than a peer that was read earlier.
-  if (!std::ranges::is_partitioned(compared_, IsWaiting)) {
-    return;
+void ClusterWitness::Confirm(std::size_t index) {
+  if (index == compared_.size() || !IsWaiting(compared_[index])) {
+    Judge();
+    return EndComparison();
   }
+  calls_.Call(compared_[index].name, HttpMethod::kGet, kTimelinePath, {},
+              [this, index](const HttpResult& response) {
+                ClusterFacts again;
+                const bool is_still =
+                    response.status == kHttpOk && AddTimelinePage(response.body, again).ok() &&
+                    TransferNumbersOf(again) == TransferNumbersOf(compared_[index]);
+                is_still ? Confirm(index + 1) : EndComparison();
+              });
+}
+
+void ClusterWitness::EndComparison() {
+  compared_.clear();
+  loop_.After(kPauseAfterComparison, [this] { is_comparing_ = false; });
+}
+
+void ClusterWitness::Judge() {
   const ClusterComparison comparison = CompareClusters(compared_, Motion::kMoving);
   const bool has_all = std::ranges::all_of(clusters_, [&](const std::string& cluster) {
     return std::ranges::count(compared_, cluster, &ClusterFacts::name) != 0;

@@ -51,7 +51,11 @@ class ClusterWitness {
   void Compare();
   // Reads all pages of compared_[index] and of the clusters after it.
   void ReadPages(std::size_t index);
+  // A late delivery still passes a waiting cluster, and makes the reads disagree. So this reads the
+  // transfer numbers of each waiting cluster again, and judges only if none has changed.
+  void Confirm(std::size_t index);
   void Judge();
+  void EndComparison();
   [[nodiscard]] bool HasAllActions(const std::string& cluster) const;
   void BeginTimeline(const ClusterFacts& facts);
   void SendStep(const std::string& cluster, const RestParameters& step, const std::string& news);
