@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "base/time_units.h"
+#include "net/http_request.h"
+#include "testing/continuity/api_calls.h"
 #include "testing/continuity/cluster_sites.h"
 #include "testing/continuity/customer.h"
 #include "testing/continuity/final_checks.h"
@@ -311,15 +313,32 @@ class ContinuityRun {
         cluster.FenceOldSite();
         cluster.RenewSecondSite();
       }
-      world_.Insist("the reconciliation", [this] {
-        for (ClusterSites& cluster : world_.clusters) {
-          desk_.Announce(cluster);
-        }
-        return desk_.Reconcile(true);
-      });
+      Reconcile();
     }
+    const auto timeline = [] {
+      return Signed("custody", HttpMethod::kGet, "/admin/v1/timeline?")["timeline"];
+    };
+    const std::string reconciled = checker_.IsUnheard(world_.home()) ? timeline() : "";
     world_.connector.Start();
+    // The connector may be the only witness of a silent rollback. Its call raises the alert again.
+    if (!reconciled.empty()) {
+      SleepMs(200);
+      if (timeline() != reconciled) {
+        world_.connector.Kill();
+        Reconcile();
+        world_.connector.Start();
+      }
+    }
     desk_.RepeatAdjustments();
+  }
+
+  void Reconcile() {
+    world_.Insist("the reconciliation", [this] {
+      for (ClusterSites& cluster : world_.clusters) {
+        desk_.Announce(cluster);
+      }
+      return desk_.Reconcile(true);
+    });
   }
 
   const Severity severity_;

@@ -42,12 +42,18 @@ Reply Customer::Register() {
   name_ += 'x';  // an attempt without a response may have taken the name
   Reply reply = Counted("registration", AskAuth(HttpMethod::kPost, "user", NameAndPassword(name_)));
   if (reply.ok()) {
-    account_ = static_cast<std::uint64_t>(NumberOf(reply["accountId"]));
-    world_.report.Require(!world_.told.users.contains(account_),
-                          fmt::format("1: account {} has a second owner", account_));
-    world_.told.users[account_] = {name_, {.records = world_.home().LastEntry(registered_ns_)}};
+    TakeAccount(reply);
   }
   return reply;
+}
+
+void Customer::TakeAccount(const Reply& reply) {
+  account_ = static_cast<std::uint64_t>(NumberOf(reply["accountId"]));
+  world_.report.Require(!world_.told.users.contains(account_),
+                        fmt::format("1: account {} has a second owner", account_));
+  world_.told.users[account_] = {name_, {.records = world_.home().LastEntry(registered_ns_)}};
+  address_.clear();
+  may_withdraw_ = false;
 }
 
 Reply Customer::CreateKey() {
@@ -59,6 +65,12 @@ Reply Customer::CreateKey() {
                     R"("addresses":["127.0.0.1"],"password":"correct horse battery"})",
                     token_);
     key_ = {.api_key = reply["apiKey"], .api_secret = reply["secretKey"]};
+    // A late copy of the request may have repeated a registration that was lost.
+    if (reply.ok() && reply["accountId"] != std::to_string(account_)) {
+      world_.report.Require(!world_.told.users[account_].knowers.AnySurvives(),
+                            "1: a user has lost an account");
+      TakeAccount(reply);
+    }
   }
   return reply;
 }

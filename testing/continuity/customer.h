@@ -27,6 +27,7 @@ class Customer {
 
  private:
   Reply Register();
+  void TakeAccount(const Reply& reply);
   Reply CreateKey();
   Reply AskForAddress();
   Reply AllowWithdrawals();

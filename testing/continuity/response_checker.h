@@ -21,6 +21,10 @@ class ResponseChecker {
   // Call before the cluster starts again. No command tells a cluster of a silent loss.
   void OnLoss(ClusterSites& cluster, bool is_silent);
   void OnResponse(const std::string& server, const HttpCall& call, const HttpResult& result);
+  // Whether no witness has shown the cluster its last silent loss yet.
+  [[nodiscard]] bool IsUnheard(ClusterSites& cluster) {
+    return losses_[cluster.host().name()].is_unheard;
+  }
 
  private:
   struct Loss {
