@@ -88,9 +88,12 @@ void ClusterWitness::Poll(const std::string& cluster) {
 
 void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
   latest_[facts.name] = std::make_shared<const ClusterFacts>(facts);
-  // If the peer waits, its own comparison covers this cluster.
+  // If the peer waits, its own comparison covers this cluster. What it knew on an earlier timeline
+  // may have been lost and reconciled during a slow poll.
   const bool has_lost = std::ranges::any_of(earlier, [&](const auto& peer) {
-    return peer.first != facts.name && !IsWaiting(*peer.second) &&
+    const auto now = latest_.find(peer.first);
+    return peer.first != facts.name && !IsWaiting(*peer.second) && now != latest_.end() &&
+           now->second->state.id == peer.second->state.id &&
            HasLostTransfers(facts, *peer.second);
   });
   calls_.AllowRelay(facts.name, facts.state.id, !has_lost && !IsWaiting(facts));

@@ -210,6 +210,8 @@ CustodyRecord OperatorDesk::ReadCustodyRecord() const {
 }
 
 Reply OperatorDesk::Reconcile(bool has_custody_record, std::int64_t max_requests) {
+  // A person needs longer to repeat the command than its last request can be under way.
+  SleepMs(std::max<std::int64_t>(0, (steps_arrive_ns_ - Sim().now_ns()) / kNsPerMs));
   const auto map = ReadMap(asks_second_coordinator_ ? "coordinator2" : "coordinator1");
   if (!map) {
     return {0, map.error().message()};
@@ -224,6 +226,9 @@ Reply OperatorDesk::Reconcile(bool has_custody_record, std::int64_t max_requests
                             ? AskCoordinator(method, target)
                             : Signed(map->FindCluster(cluster)->nodes[0].rest, method, target);
     if (!reply.ok()) {
+      if (!reply.IsRefusal() && method != HttpMethod::kGet) {
+        steps_arrive_ns_ = Sim().now_ns() + 2 * kNsPerSecond;
+      }
       return Error(reply.IsRefusal() ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
                    fmt::format("{} {} {}", path, ParameterOf(target, "step"), reply.body));
     }

@@ -46,6 +46,7 @@ class OperatorDesk {
   [[nodiscard]] CustodyRecord ReadCustodyRecord() const;
 
   World& world_;
+  std::int64_t steps_arrive_ns_ = 0;  // those of a reconciliation that got no response
   bool asks_second_coordinator_ = false;
   int symbols_ = 0;
   std::vector<MoneyReport::Shortfall> shortfalls_;
