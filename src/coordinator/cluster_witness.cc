@@ -60,8 +60,8 @@ void ClusterWitness::Follow(const PartitionMap& map) {
   }
 }
 
-void ClusterWitness::OnConflict(const std::string& cluster) {
-  if (const auto known = latest_.find(cluster); known != latest_.end()) {
+void ClusterWitness::OnConflict(const std::string& cluster, std::uint64_t era) {
+  if (const auto known = latest_.find(cluster); known != latest_.end() && era == era_) {
     BeginTimeline(*known->second);
   }
 }
@@ -87,14 +87,16 @@ void ClusterWitness::Poll(const std::string& cluster) {
 }
 
 void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
-  latest_[facts.name] = std::make_shared<const ClusterFacts>(facts);
+  const auto last = std::exchange(latest_[facts.name], std::make_shared<const ClusterFacts>(facts));
+  if (last == nullptr || last->state.id != facts.state.id || IsWaiting(*last) != IsWaiting(facts)) {
+    ++era_;
+  }
   // If the peer waits, its own comparison covers this cluster. What it knew on an earlier timeline
   // may have been lost and reconciled during a slow poll.
   const bool has_lost = std::ranges::any_of(earlier, [&](const auto& peer) {
     const auto now = latest_.find(peer.first);
     return peer.first != facts.name && !IsWaiting(*peer.second) && now != latest_.end() &&
-           now->second->state.id == peer.second->state.id &&
-           HasLostTransfers(facts, *peer.second);
+           now->second->state.id == peer.second->state.id && HasLostTransfers(facts, *peer.second);
   });
   calls_.AllowRelay(facts.name, facts.state.id, !has_lost && !IsWaiting(facts));
   if (AwaitsComparison(facts)) {
@@ -123,15 +125,15 @@ void ClusterWitness::CheckNextMigration() {
                   [this](const std::string&) { is_checking_ = false; });
     };
     is_checking_ = true;
-    read(migration.from, [this, migration, read](const std::string& source) {
-      read(migration.to, [this, migration, source](const std::string& target) {
-        OnMigrationStates(migration, source, target);
+    read(migration.from, [this, migration, read, era = era_](const std::string& source) {
+      read(migration.to, [this, migration, era, source](const std::string& target) {
+        OnMigrationStates(migration, era, source, target);
       });
     });
   }
 }
 
-void ClusterWitness::OnMigrationStates(const ListedMigration& migration,
+void ClusterWitness::OnMigrationStates(const ListedMigration& migration, std::uint64_t era,
                                        const std::string& source_json,
                                        const std::string& target_json) {
   is_checking_ = false;
@@ -145,10 +147,10 @@ void ClusterWitness::OnMigrationStates(const ListedMigration& migration,
                         source->cluster == migration.to;
   if (has_arrived && migration.from != migration.to && source->number <= migration.number &&
       (source->role == "OPEN" || source->role == "LEAVING" || source->role == "FROZEN")) {
-    OnConflict(migration.from);
+    OnConflict(migration.from, era);
   } else if (has_left && (target->number < migration.number ||
                           (target->number == migration.number && target->role == "COMING"))) {
-    OnConflict(migration.to);
+    OnConflict(migration.to, era);
   } else {
     checked_[migration.symbol] = migration.number;
     CheckNextMigration();

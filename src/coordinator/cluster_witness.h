@@ -33,8 +33,11 @@ class ClusterWitness {
   ClusterWitness(IoThread& loop, OperatorCalls& calls);
 
   void Follow(const PartitionMap& map);
-  // A peer's log contradicts this cluster's, which has therefore gone back.
-  void OnConflict(const std::string& cluster);
+  // Counts how often a cluster has begun a timeline or a wait, or has ended one.
+  [[nodiscard]] std::uint64_t era() const { return era_; }
+  // A peer's log contradicts what this cluster said in that era, so the cluster has gone back.
+  // A reconciliation may have mended a conflict of an earlier era; if not, the conflict recurs.
+  void OnConflict(const std::string& cluster, std::uint64_t era);
   // Call with each reading of the action queue. Transfers go on only after the lost freezes.
   void OnQueue(const std::vector<ActionQueue::Due>& queue) { queue_ = queue; }
 
@@ -46,8 +49,8 @@ class ClusterWitness {
   // Compares the two logs of each finished migration once. No point shows its loss if the
   // Coordinator has gone back together with a cluster.
   void CheckNextMigration();
-  void OnMigrationStates(const ListedMigration& migration, const std::string& source_json,
-                         const std::string& target_json);
+  void OnMigrationStates(const ListedMigration& migration, std::uint64_t era,
+                         const std::string& source_json, const std::string& target_json);
   void Compare();
   // Reads all pages of compared_[index] and of the clusters after it.
   void ReadPages(std::size_t index);
@@ -70,6 +73,7 @@ class ClusterWitness {
   bool is_checking_ = false;
   std::vector<ActionQueue::Due> queue_;
   Latest latest_;
+  std::uint64_t era_ = 0;
   std::vector<ClusterFacts> compared_;
   bool is_comparing_ = false;
 };

@@ -75,8 +75,11 @@ void TransferDriver::OnList(const std::string& source, const std::string& target
       Poll(source, pair.cluster);
       continue;
     }
-    Batch batch{
-        .source = source, .target = pair.cluster, .settled = pair.settled_sent, .transfers = {}};
+    Batch batch{.source = source,
+                .target = pair.cluster,
+                .settled = pair.settled_sent,
+                .era = witness_.era(),
+                .transfers = {}};
     for (const ListedTransfer& transfer : list.transfers) {
       if (transfer.cluster == pair.cluster && !transfer.was_refused &&
           batch.transfers.size() < kMaxTransfers) {
@@ -106,7 +109,7 @@ void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferR
   std::string rejected;
   for (const TransferResult& result : results) {
     if (result.state == "CONFLICT") {
-      witness_.OnConflict(batch.source);
+      witness_.OnConflict(batch.source, batch.era);
       break;
     }
     if (result.state == "CREDITED" || result.state == "REFUSED") {

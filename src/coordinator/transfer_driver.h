@@ -35,6 +35,7 @@ class TransferDriver {
     std::string source;
     std::string target;
     std::uint64_t settled = 0;
+    std::uint64_t era = 0;  // the witness's
     std::vector<ListedTransfer> transfers;
   };
 
