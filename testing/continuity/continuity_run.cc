@@ -264,11 +264,13 @@ class ContinuityRun {
     world_.connector.Kill();
     SleepMs(500);
     world_.home().SnapshotDisk();
+    AddCustomer();
     SleepMs(Sim().Between(100, 500));
     std::ranges::for_each(world_.coordinators, &Host::Kill);
     world_.home().RollDiskBack(true);
     checker_.OnLoss(world_.home(), true);
     world_.home().host().Start();
+    AddCustomer();
     SleepMs(Sim().Between(500, 1'500));
     std::ranges::for_each(world_.Hosts(), &Host::Start);
   }

@@ -86,27 +86,27 @@ struct Omission {
 }
 
 constexpr auto kOmissions = std::to_array<Omission>({
-    {"HoldClaim", ContinuityGuard::kHoldClaim, 50},
+    {"HoldClaim", ContinuityGuard::kHoldClaim, 82},
     {"HoldDeposit", ContinuityGuard::kHoldDeposit, 2},
     {"HoldOpenTransfers", ContinuityGuard::kHoldOpenTransfers, 2},
     {"HoldTransferResult", ContinuityGuard::kHoldTransferResult, 1},
-    {"HoldMigration", ContinuityGuard::kHoldMigration, 1},
+    {"HoldMigration", ContinuityGuard::kHoldMigration, 49},
     {"HoldDepositAddress", ContinuityGuard::kHoldDepositAddress, 2},
     {"HoldAdminPayment", ContinuityGuard::kHoldAdminPayment, 66},
     {"TimelineCustody", ContinuityGuard::kTimelineCustody, 9},
     {"TimelineIds", ContinuityGuard::kTimelineIds, 34},
     {"TimelineMoney", ContinuityGuard::kTimelineMoney, 30},
     {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 30},
-    {"StartIds", ContinuityGuard::kStartIds, 8},
-    {"StartAddresses", ContinuityGuard::kStartAddresses, 8},
-    {"PointCheck", ContinuityGuard::kPointCheck, 89},
-    {"OffsiteFork", ContinuityGuard::kOffsiteFork, 103},
-    {"TransferHash", ContinuityGuard::kTransferHash, 120},
+    {"StartIds", ContinuityGuard::kStartIds, 24},
+    {"StartAddresses", ContinuityGuard::kStartAddresses, 184},
+    {"PointCheck", ContinuityGuard::kPointCheck, 121},
+    {"OffsiteFork", ContinuityGuard::kOffsiteFork, 151},
+    {"TransferHash", ContinuityGuard::kTransferHash, 216},
     {"AdoptNewerMap", ContinuityGuard::kAdoptNewerMap, 50},
-    {"ActionOnce", ContinuityGuard::kActionOnce, 3},
-    {"RepeatFreezes", ContinuityGuard::kRepeatFreezes, 62},
+    {"ActionOnce", ContinuityGuard::kActionOnce, 51},
+    {"RepeatFreezes", ContinuityGuard::kRepeatFreezes, 142},
     {"AccountIdFloor", ContinuityGuard::kAccountIdFloor, 2},
-    {"KeepRevocations", ContinuityGuard::kKeepRevocations, 2},
+    {"KeepRevocations", ContinuityGuard::kKeepRevocations, 34},
 });
 
 class ContinuityWithout : public testing::TestWithParam<Omission> {};
