@@ -122,8 +122,7 @@ class PlayChain:
             rows = self._sql("""
                 SELECT 'withdrawal', withdrawal, account, asset, amount, id, :network, address, ''
                 FROM payouts JOIN transfers ON id = transfer LEFT JOIN notes ON payment = CAST(withdrawal AS TEXT)
-                UNION ALL SELECT iif(payment IS NULL AND id IN unreported, 'pending', 'deposit'), id, account, asset, amount, id, :network, address,
-                    strftime('%Y-%m-%dT%H:%M:%SZ', seconds, 'unixepoch')
+                UNION ALL SELECT iif(payment IS NULL AND id IN unreported, 'pending', 'deposit'), id, account, asset, amount, id, :network, address, seconds
                 FROM transfers JOIN addresses USING (address) LEFT JOIN arrivals USING (id) LEFT JOIN notes ON payment = id
                 UNION ALL SELECT 'holding', '', '', asset, amount, '', '', '', '' FROM holdings""", {"network": self.network})
             return [("kind", "id", "account", "asset", "amount", "txId", "network", "address", "time"), *map(tuple, rows)]

@@ -4,12 +4,13 @@ import json
 import re
 import shutil
 import subprocess
+import textwrap
 
 import pytest
 import requests
 from clusters import Clusters
 from customer_venue import admin, send
-from exchange import wait_until
+from exchange import ROOT, wait_until
 
 ORDER = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": 1000}
 
@@ -18,7 +19,7 @@ class CopiedClusters(Clusters):
     def run(self, command, code=0):
         return admin(self.coordinator, self.keys["admin"], command, code)
 
-    def ask(self, cluster, method, path, **parameters):
+    def ask(self, cluster, method, path, /, **parameters):
         return send(self.address(cluster), self.keys["admin"], method, f"/admin/v1/{path}", **parameters).json()
 
     def holds(self, account):
@@ -94,6 +95,9 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
                           (header + "withdrawal;1798761234567890;7;USDT;1,5;tx\n", "rounded"), (header + "deposit;d1;7;USDT;1;;PLAY\n" * 2, "listed twice")):
         (tmp_path / "record.csv").write_text(text)
         assert problem in venue.run(f"reconcile --apply --custody {tmp_path}/record.csv", 2).stderr
+    example = re.search(r"^    kind,id,.*?\n\n", (ROOT / "docs/timelines.md").read_text(), re.DOTALL | re.MULTILINE)[0]
+    (tmp_path / "record.csv").write_text(textwrap.dedent(example))
+    assert "lacks deposit 0x9e4b" in venue.run(f"reconcile --custody {tmp_path}/record.csv", 1).stdout
     assert venue.holds(7) == [100, 30] and not venue.trades()
     venue.run("reconcile --apply")
     assert venue.holds(7) == [70, 30] and venue.is_frozen(8) and venue.trades()

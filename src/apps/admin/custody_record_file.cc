@@ -14,6 +14,7 @@
 
 #include "base/strings.h"
 #include "base/time_units.h"
+#include "feeder/utc_time.h"
 #include "protocol/decimal.h"
 #include "tables/line_reader.h"
 #include "tables/table_reader.h"
@@ -94,8 +95,9 @@ class CustodyRecordReader {
       LOCKSTEP_ASSIGN_OR_RETURN(row.account, Id(kAccount));
     }
     if (!table_.Field(kTime).empty()) {
-      std::int64_t time_ns = 0;
-      LOCKSTEP_RETURN_IF_ERROR(table_.ReadTime(kTime, time_ns));
+      std::int64_t time_ns = ParseUtcTime(table_.Field(kTime)).value_or(0);
+      LOCKSTEP_RETURN_IF_ERROR(Require(time_ns > 0 || table_.ReadTime(kTime, time_ns).ok(), kTime,
+                                       " must be a Unix time, or like 2026-05-01T12:00:00Z"));
       row.time_ms = time_ns / kNsPerMs;
     }
     return deposits_.insert(row.id).second ? Status::Ok()
