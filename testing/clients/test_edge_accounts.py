@@ -251,7 +251,9 @@ def test_a_long_cancel_all_has_one_response_through_the_edge(clusters, count):
         assert response.json()["msg"].startswith(f"All {count} orders")
     else:
         assert len({order["orderId"] for order in response.json()}) == count
-    assert maker.signed("GET", "/api/v3/openOrders", symbol="BTCUSDT") == []
+    while (response := maker.call("GET", "/api/v3/openOrders", {"symbol": "BTCUSDT", "timestamp": now_ms()}, signed=True)).status_code == 503:
+        pass  # the query waits for history, which may take longer than the edge does
+    assert response.json() == []
 
 
 def test_a_long_cancel_all_on_the_edges_websocket(clusters):
