@@ -1,13 +1,11 @@
 #include "testing/continuity/node_program.h"
 
-#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdlib>
 #include <functional>
 #include <iterator>
 #include <span>
-#include <utility>
 
 #include "audit/audit_log.h"
 #include "auth/feed/account_reservations.h"
