@@ -2,7 +2,6 @@
 
 #include <string>
 
-#include "history/folds/lost_orders.h"
 #include "history/folds/payment_rows.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
@@ -68,12 +67,6 @@ void PutOrderList(std::span<const std::byte> event, RowBatch& rows) {
     EncodeClientId({.order_id = OrderId(list.list_id), .time_ns = list.updated_ns}, value);
     rows.Put(HistoryKey::OfListClientId(list.account, list.symbol, list.client_id), value);
   }
-}
-
-// Only the step OWN leaves a migration without a peer, and reports it in response to no request.
-bool IsReopenedByRepair(sbe::MoveReport& report) {
-  return report.number() != 0 && report.clusterLength() == 0 &&
-         (report.header().flags() & kEventImage) == 0 && report.reply().originSession() == 0;
 }
 
 HistoryKey LogPositionKey() { return HistoryKey::OfMeta("position"); }
@@ -224,20 +217,17 @@ Status RowWriter::OnMigrationReport(std::span<const std::byte> event) {
   const SymbolId symbol(report.symbol());
   FinishOrders();  // a symbol that leaves takes all its open orders along
   switch (report.role()) {
-    case sbe::SymbolRole::OPEN:
-      if (imports_.Open(symbol, rows_)) {
-        is_open_ahead_ = true;
-        if (on_arrival_) {
-          on_arrival_(symbol);
-        }
-      }
-      if (IsReopenedByRepair(report) && open_.Of(symbol).empty()) {
-        in_entry_ = true;
-        is_open_ahead_ = true;  // a query must wait for these rows
-        LOCKSTEP_RETURN_IF_ERROR(
-            ExpireLostOrders(store_, symbol, report.header().timestampNs(), rows_));
+    case sbe::SymbolRole::OPEN: {
+      const std::size_t rows_before = rows_.size();
+      LOCKSTEP_ASSIGN_OR_RETURN(const bool has_arrived,
+                                imports_.Open(symbol, report.header().timestampNs(), rows_));
+      // A query must wait for these rows.
+      is_open_ahead_ = is_open_ahead_ || has_arrived || rows_.size() != rows_before;
+      if (has_arrived && on_arrival_) {
+        on_arrival_(symbol);
       }
       return exports_.End(symbol, rows_);
+    }
     case sbe::SymbolRole::LEAVING:
     case sbe::SymbolRole::FROZEN:
       exports_.Begin(symbol, report.header().position(), rows_);

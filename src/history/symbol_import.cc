@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 
 #include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
@@ -25,6 +26,7 @@ HistoryKey UnfinishedKey(SymbolId symbol) {
 }  // namespace
 
 Status SymbolImport::Load() {
+  LOCKSTEP_RETURN_IF_ERROR(departed_.Load());
   HistoryCursor cursor(store_, HistoryKey(HistoryTable::kStagedOrders));
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
     staged_orders_[SymbolId(KeyNumber32(cursor.key(), kArrivingSymbolOffset))].emplace(
@@ -94,6 +96,7 @@ Status SymbolImport::ImportOrder(const HistoryKey& key, std::string_view value, 
   const SymbolId symbol(KeyNumber32(key.view(), 1 + 8));
   const OrderId order_id(KeyNumber64(key.view(), 1 + 8 + 4));
   const HistoryKey staged = HistoryKey::OfStagedOrder(symbol, account, order_id);
+  departed_.OnImported(symbol, account, order_id);
   if (order.is_open) {
     if (staged_orders_[symbol].emplace(account, order_id).second) {
       rows.Put(staged, {});
@@ -104,19 +107,18 @@ Status SymbolImport::ImportOrder(const HistoryKey& key, std::string_view value, 
   return Status::Ok();
 }
 
-bool SymbolImport::Open(SymbolId symbol, RowBatch& rows) {
+Result<bool> SymbolImport::Open(SymbolId symbol, std::int64_t time_ns, RowBatch& rows) {
   left_.erase(symbol);
   // An arriving symbol has an entry here even if it has no open order.
-  const auto staged = staged_orders_.extract(symbol);
-  if (staged.empty()) {
-    return false;
-  }
-  for (const auto& [account, order_id] : staged.mapped()) {
+  auto staged = staged_orders_.extract(symbol);
+  const auto orders = staged.empty() ? DepartedOrders::Orders() : std::move(staged.mapped());
+  for (const auto& [account, order_id] : orders) {
     rows.Put(HistoryKey::OfOrder(HistoryTable::kOpenOrders, account, symbol, order_id), {});
     rows.Delete(HistoryKey::OfStagedOrder(symbol, account, order_id));
     open_.Add(account, symbol, order_id);
   }
-  return true;
+  LOCKSTEP_RETURN_IF_ERROR(departed_.ExpireLost(symbol, open_, time_ns, rows));
+  return !staged.empty();
 }
 
 bool SymbolImport::Leave(SymbolId symbol, RowBatch& rows) {
@@ -125,14 +127,18 @@ bool SymbolImport::Leave(SymbolId symbol, RowBatch& rows) {
     for (const auto& [account, order_id] : staged.mapped()) {
       rows.Delete(HistoryKey::OfStagedOrder(symbol, account, order_id));
     }
+    departed_.Add(symbol, std::move(staged.mapped()), rows);
   }
   if (!left_.insert(symbol).second) {
     return false;
   }
   const auto open = open_.Take(symbol);
+  DepartedOrders::Orders departed;
   for (const auto& [order_id, account] : open) {
+    departed.emplace(account, order_id);
     rows.Delete(HistoryKey::OfOrder(HistoryTable::kOpenOrders, account, symbol, order_id));
   }
+  departed_.Add(symbol, std::move(departed), rows);
   return !open.empty();
 }
 
