@@ -1467,6 +1467,10 @@ paths:
         - name: resumeWithdrawals
           in: query
           schema: {type: boolean}
+        - name: confirmsStart
+          in: query
+          description: With PROCEED and the `position` that was read, ends a start's wait for the Coordinator
+          schema: {type: boolean}
         - name: sent
           in: query
           schema: {type: boolean}
@@ -1968,7 +1972,7 @@ components:
     Timeline:
       type: object
       additionalProperties: false
-      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, closedMarkets, lastAction, rows, next]
+      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, awaitsCoordinator, awaitsSecondSite, closedMarkets, lastAction, rows, next]
       properties:
         rules: {type: integer}
         position: {type: integer}
@@ -1978,6 +1982,8 @@ components:
         time: {type: integer, description: When the timeline began}
         moneyWaits: {type: boolean}
         held: {type: boolean}
+        awaitsCoordinator: {type: boolean, description: Markets and money wait until it has confirmed a start}
+        awaitsSecondSite: {type: boolean}
         closedMarkets: {type: integer}
         lastAction: {type: integer, description: The last action of the Coordinator's queue that this log has}
         next: {type: string, description: 0 on the last page}

@@ -1661,6 +1661,7 @@
     <field name="cause" id="9" type="uint8"/>
     <field name="moneyWaits" id="10" type="uint8"/>
     <field name="isHeld" id="11" type="uint8"/>
+    <field name="awaitedWitnesses" id="12" type="uint8"/>
   </sbe:message>
   <sbe:message name="TimelineRow" id="79" description="A row of a TIMELINE query. A Query with place as its afterOrderId resumes after this row">
     <field name="header" id="1" type="EventHeader"/>

@@ -103,6 +103,21 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
     Compare();
   } else if (has_lost) {
     BeginTimeline(facts);
+  } else if ((facts.state.awaited_witnesses & kTimelineCoordinator) != 0) {
+    ConfirmStart(facts, earlier);
+  }
+}
+
+void ClusterWitness::ConfirmStart(const ClusterFacts& facts, const Latest& earlier) {
+  const auto is_aligned = [&](const std::string& cluster) {
+    return earlier.contains(cluster) && latest_.contains(cluster) &&
+           IsQueueAligned(*latest_.at(cluster), facts.name);
+  };
+  if (std::ranges::all_of(clusters_, is_aligned)) {
+    RestParameters step;
+    step.Add("step", "PROCEED").Add("confirmsStart", "true").Add("timeline", facts.state.id);
+    SendStep(facts.name, step.Add("position", static_cast<std::uint64_t>(facts.position)),
+             "has restarted, and lacks nothing that its peers know");
   }
 }
 
@@ -226,7 +241,9 @@ void ClusterWitness::Judge() {
     } else if (comparison.differing.contains(facts.name)) {
       SendStep(facts.name, step.Add("step", "HOLD").Add("closeMarkets", "true"),
                "differs from its peers, and is held until `lockstep admin reconcile --apply`");
-    } else if (has_all && HasAllActions(facts.name)) {
+    } else if (has_all && std::ranges::all_of(compared_, [&](const ClusterFacts& one) {
+                 return IsQueueAligned(one, facts.name);
+               })) {
       SendStep(facts.name, step.Add("step", "PROCEED"),
                "is on a new timeline, but agrees with its peers: its transfers go on");
     }
@@ -234,12 +251,13 @@ void ClusterWitness::Judge() {
 }
 
 // A queue that has gone back has a peer's freezes again once it knows that peer's mark.
-bool ClusterWitness::HasAllActions(const std::string& cluster) const {
-  return std::ranges::all_of(compared_, [&](const ClusterFacts& facts) {
-    const auto due = std::ranges::find(queue_, facts.name, &ActionQueue::Due::cluster);
-    return due != queue_.end() && due->expected.timeline == facts.state.id &&
-           due->expected.mark >= facts.state.last_action && (facts.name != cluster || !due->action);
-  });
+bool ClusterWitness::IsQueueAligned(const ClusterFacts& facts, const std::string& cluster) const {
+  const auto due = std::ranges::find(queue_, facts.name, &ActionQueue::Due::cluster);
+  if (due == queue_.end() || due->expected.timeline != facts.state.id) {
+    return false;
+  }
+  return facts.name == cluster ? due->expected.mark == facts.state.last_action && !due->action
+                               : due->expected.mark >= facts.state.last_action;
 }
 
 void ClusterWitness::BeginTimeline(const ClusterFacts& facts) {

@@ -3,7 +3,8 @@
 // It polls each leader's timeline; OperatorCalls adds the last point to that request. A cluster
 // that lacks a transfer or migration that a peer knows begins a timeline. A cluster on a new timeline is
 // compared with all others: if nothing differs, its transfers go on; otherwise it is held, with
-// closed markets, until an operator reconciles it. Any number of Coordinators may do this at once.
+// closed markets, until an operator reconciles it. A cluster that waits after a start may open once
+// it has every action that the queue or a peer knows. Any number of Coordinators may do this at once.
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
@@ -59,7 +60,9 @@ class ClusterWitness {
   void Confirm(std::size_t index);
   void Judge();
   void EndComparison();
-  [[nodiscard]] bool HasAllActions(const std::string& cluster) const;
+  // Whether the queue has caught up with `facts`, and has nothing due if those are of `cluster`.
+  [[nodiscard]] bool IsQueueAligned(const ClusterFacts& facts, const std::string& cluster) const;
+  void ConfirmStart(const ClusterFacts& facts, const Latest& earlier);
   void BeginTimeline(const ClusterFacts& facts);
   void SendStep(const std::string& cluster, const RestParameters& step, const std::string& news);
 

@@ -23,7 +23,8 @@ inline constexpr auto kTimelineOptionNames =
         {{"closeMarkets", kTimelineClosesMarkets},
          {"resumeWithdrawals", kTimelineResumesWithdrawals},
          {"sent", kTimelineSent},
-         {"credited", kTimelineCredited}});
+         {"credited", kTimelineCredited},
+         {"confirmsStart", kTimelineCoordinator}});
 
 struct ClusterFacts {
   std::string name{};

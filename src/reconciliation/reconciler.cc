@@ -30,8 +30,7 @@ class MoneyReconciler {
   Result<MoneyReport> Run() {
     LOCKSTEP_RETURN_IF_ERROR(Read());
     for (const ClusterFacts& cluster : facts_) {
-      if (cluster.state.money_waits != 0 || cluster.state.is_held != 0 ||
-          cluster.state.closed_markets != 0) {
+      if (cluster.state.AwaitsReconciliation()) {
         report_.waiting.push_back(cluster.name);
       }
     }

@@ -219,6 +219,38 @@ TEST_F(ReconcilerTest, AStartRepeatsNoIdOrAddressAndStopsNothing) {
   EXPECT_THAT(A().Send("assign_deposit_address account=2 network=N"), HasSubstr("second"));
 }
 
+TEST_F(ReconcilerTest, AStartWaitsForEachWitness) {
+  Open();
+  OfferWithdrawals();
+  const std::string order = "new account=1 symbol=1 buy limit price=1 qty=1 gtc";
+  const std::string transfer = "transfer_out account=1 asset=2 amount=1 cluster=B";
+  const auto confirm = [&](int witnesses, std::int64_t position) {
+    return A().Send(fmt::format("timeline_step proceed timeline={} options={} lost_after={}",
+                                A().engine().Timeline().id, witnesses, position));
+  };
+  const std::int64_t before = A().position();
+  A().Send("timeline_step run number=1 options=96");
+  EXPECT_THAT(confirm(kTimelineWitnesses, before), HasSubstr("stale_repair"));
+  confirm(kTimelineSecondSite, A().position());
+  A().Send("timeline_step run number=2");  // a failover
+  const auto waiting = A().BackUp();
+  A().RollBack(waiting);
+  EXPECT_THAT(A().Send(order), HasSubstr("market_closed"));
+  EXPECT_THAT(A().Send(transfer), HasSubstr("not_reconciled"));
+  EXPECT_THAT(Withdraw(5), HasSubstr("withdrawals_suspended"));
+  EXPECT_THAT(Reconcile(false).waiting, IsEmpty());
+  confirm(kTimelineCoordinator, A().position());
+  EXPECT_THAT(A().Send(order) + A().Send(transfer) + Withdraw(5), Not(HasSubstr("reject")));
+
+  // Only a reconciliation reopens what a loss has closed, even after another start.
+  A().Restore(waiting);
+  A().Send("timeline_step run number=3 options=96");
+  confirm(kTimelineWitnesses, A().position());
+  EXPECT_THAT(A().Send(order), HasSubstr("market_closed"));
+  Reconcile();
+  EXPECT_THAT(A().Send(order), Not(HasSubstr("reject")));
+}
+
 TEST_F(ReconcilerTest, AnOperatorsStatusOutlastsTheReconciliation) {
   Open();
   A().Restore(A().BackUp());

@@ -62,8 +62,8 @@ class CopiedClusters(Clusters):
 
 
 @pytest.fixture
-def venue():
-    running = CopiedClusters(1)
+def venue(request):
+    running = CopiedClusters(1, sections=getattr(request, "param", ""))
     try:
         for account in (7, 8):
             running.ask("A", "POST", "account", accountId=account)
@@ -103,6 +103,32 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
     assert venue.holds(7) == [70, 30] and venue.is_frozen(8) and venue.trades()
     venue.transfer(5)
     assert venue.holds(7) == [65, 35]
+
+
+@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true\nwitness_wait_seconds = 3600"], indirect=True)
+def test_a_guarded_start_gets_its_lost_freezes_before_it_trades(venue):
+    maker = venue.keys["maker"]["accountId"]
+    venue.back_up("A0", "coordinator")
+    wait_until(venue.trades)
+    venue.run(f"account disable {maker}")
+    wait_until(lambda: venue.ask("B", "GET", "account", accountId=maker)["status"] == "DISABLED" and venue.ask("B", "GET", "timeline")["lastAction"])
+    venue.kill("coordinator")
+    venue.restore("A0")
+    assert not venue.is_frozen(maker) and not venue.trades()
+    assert "wait for a witness" in requests.get(f"http://{venue.address('A')}/healthz", timeout=20).text
+    venue.restore("coordinator")  # only B knows of the freeze
+    traded = []
+    wait_until(lambda: traded.append(venue.trades()) or not venue.ask("A", "GET", "timeline")["awaitsCoordinator"])
+    assert venue.is_frozen(maker) and not any(traded)
+
+
+@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true\nwitness_wait_seconds = 1"], indirect=True)
+def test_a_guarded_start_opens_without_a_dead_coordinator(venue):
+    wait_until(venue.trades)
+    venue.kill("coordinator")
+    venue.back_up("A0")
+    wait_until(venue.trades)
+    wait_until(lambda: "the Coordinator has not confirmed this start" in (venue.data / "A0.log").read_text())
 
 
 def test_reconcile_names_a_market_that_the_map_lacks(venue):

@@ -265,6 +265,9 @@ class ContinuityRun {
     SleepMs(500);
     world_.home().SnapshotDisk();
     AddCustomer();
+    if (world_.told.freezes.empty()) {
+      desk_.Freeze();
+    }
     SleepMs(Sim().Between(100, 500));
     std::ranges::for_each(world_.coordinators, &Host::Kill);
     world_.home().RollDiskBack(true);

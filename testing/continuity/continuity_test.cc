@@ -99,6 +99,7 @@ constexpr auto kOmissions = std::to_array<Omission>({
     {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 30},
     {"StartIds", ContinuityGuard::kStartIds, 24},
     {"StartAddresses", ContinuityGuard::kStartAddresses, 184},
+    {"StartWitnesses", ContinuityGuard::kStartWitnesses, 8},
     {"PointCheck", ContinuityGuard::kPointCheck, 121},
     {"OffsiteFork", ContinuityGuard::kOffsiteFork, 151},
     {"TransferHash", ContinuityGuard::kTransferHash, 216},

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 
 #include "base/assert.h"
@@ -28,6 +29,16 @@ Reply Customer::Counted(const std::string& event, Reply reply) {
     world_.report.Count(event);
   }
   return reply;
+}
+
+void Customer::TryUnlessFrozen(const std::string& event, const std::function<Reply()>& request) {
+  // A site that has been replaced gets no more freezes.
+  const bool is_frozen = world_.told.freezes.contains(account_) &&
+                         std::ranges::none_of(world_.clusters, &ClusterSites::old_site);
+  if (Counted(event, request()).ok() && is_frozen) {
+    world_.report.Require(!world_.told.freezes[account_].AnySurvives(),
+                          fmt::format("2: the {} of frozen account {} passes", event, account_));
+  }
 }
 
 Reply Customer::Join() {
@@ -134,8 +145,8 @@ void Customer::Trade() {
     Counted("cancel",
             Signed("edge", HttpMethod::kDelete, "/api/v3/openOrders?symbol=" + symbol, key_));
   }
-  Counted(is_contract ? "futures order" : "spot order",
-          PlaceOrder("edge", key_, symbol, Sim().OneIn(2), coins));
+  TryUnlessFrozen(is_contract ? "futures order" : "spot order",
+                  [&] { return PlaceOrder("edge", key_, symbol, Sim().OneIn(2), coins); });
 }
 
 // A node that accepts the key before the revocation and refuses it afterwards knows of it.
@@ -169,10 +180,11 @@ void Customer::Act() {
     Trade();
   } else if (choice < 12) {
     const std::string other = Sim().OneIn(4) ? "F" : "B";
-    Counted("transfer",
-            choice < 10 ? Transfer("A", other, coins) : Transfer(other, "A", 1 + coins / 4));
+    TryUnlessFrozen("transfer", [&] {
+      return choice < 10 ? Transfer("A", other, coins) : Transfer(other, "A", 1 + coins / 4);
+    });
   } else if (choice < 15) {
-    Counted("withdrawal", Withdraw(coins));
+    TryUnlessFrozen("withdrawal", [&] { return Withdraw(coins); });
   } else if (choice < 16) {
     Counted("cancelled withdrawal",
             Signed("edge", HttpMethod::kPost,

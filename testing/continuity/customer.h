@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -36,6 +37,8 @@ class Customer {
   Reply Withdraw(std::int64_t coins);
   void Trade();
 
+  // Sends a request that a frozen account must not get through.
+  void TryUnlessFrozen(const std::string& event, const std::function<Reply()>& request);
   Reply Counted(const std::string& event, Reply reply);
 
   World& world_;

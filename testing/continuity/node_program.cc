@@ -227,7 +227,10 @@ class Leader final : public HttpHandler {
     loop_.Watch(
         queries_.waker(), [this, respond] { queries_.Read(respond, 1); },
         [this] { return queries_.Empty(); });
-    loop_.Every(std::chrono::milliseconds(200), [this] { timeline_.Step(); });
+    loop_.Every(std::chrono::milliseconds(200), [this] {
+      timeline_.Step(Sim().now_ns());
+      timeline_.AskSecondSite(membership_.offsite());
+    });
     loop_.Start();
   }
 
@@ -290,16 +293,19 @@ class Leader final : public HttpHandler {
   IngressRing queries_{kRingBytes};
   MatchingEngine engine_{SmallPools(), events_};
   StateMachineDriver driver_{engine_, events_, clock_, {.node = kOwnNode, .boot_id = boot_id_}};
-  TimelineKeeper timeline_{{.progress =
-                                [this] {
-                                  return TimelineKeeper::Progress{leadership_.ingress_epoch(),
-                                                                  driver_.rules(), position(),
-                                                                  driver_.time_ns()};
-                                },
-                            .submit = [this](auto command) { return commands_.TryWrite(command); },
-                            .random = [] { return Sim().Entropy(); },
-                            .closes_markets = site_.closes_markets,
-                            .started_ns = Sim().wall_ns()}};
+  TimelineKeeper timeline_{
+      {.progress =
+           [this] {
+             return TimelineKeeper::Progress{leadership_.ingress_epoch(), driver_.rules(),
+                                             position(), driver_.time_ns()};
+           },
+       .submit = [this](auto command) { return commands_.TryWrite(command); },
+       .random = [] { return Sim().Entropy(); },
+       .closes_markets = site_.closes_markets,
+       .started_ns = Sim().wall_ns(),
+       .witnesses = site_.waits_for_copy ? kTimelineWitnesses : kTimelineCoordinator,
+       // A run may skip minutes, and its witnesses always return.
+       .witness_wait_ns = kNsPerDay}};
 };
 
 }  // namespace

@@ -21,6 +21,7 @@ class OperatorDesk {
   // One random act of a normal day, which may fail.
   void Act();
   void Migrate(const std::string& symbol, const std::string& to);
+  void Freeze();
   void CancelEverywhere();
   // Posts prices, and skips the seconds until the contract accepts orders.
   void StartIndex();
@@ -41,7 +42,6 @@ class OperatorDesk {
   Reply AskCoordinator(HttpMethod method, const std::string& target);
   Reply List(const std::string& symbol, ClusterSites& cluster);
   void Adjust(const std::string& cluster, std::int64_t coins);
-  void Freeze();
   Reply PostPrice();
   [[nodiscard]] CustodyRecord ReadCustodyRecord() const;
 

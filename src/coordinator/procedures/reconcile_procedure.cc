@@ -70,7 +70,7 @@ Status CompareFreezes(const ClusterCall& call, const FactsByCluster& clusters, b
     LOCKSTEP_RETURN_IF_ERROR(VisitAccounts(call, cluster.first, true, add));
   }
   for (const auto& [cluster, facts] : clusters) {
-    if ((facts.state.money_waits == 0 && facts.state.closed_markets == 0) ||
+    if ((facts.state.money_waits == 0 && !facts.state.HasMarketsClosedByLoss()) ||
         !HasGuard(ContinuityGuard::kRepeatFreezes)) {
       continue;
     }

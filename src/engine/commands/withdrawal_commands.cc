@@ -46,7 +46,7 @@ NetworkTerms WithdrawalCommands::WithAssetLimits(NetworkTerms terms) const {
 RejectReason WithdrawalCommands::CheckTerms(const Payment& withdrawal, const NetworkTerms& terms,
                                             const DailyUsage& usage) const {
   const std::int64_t gross = withdrawal.amount + withdrawal.fee;
-  if (terms.withdraw_enabled == 0 || TimelineOf(state_).is_held != 0) {
+  if (terms.withdraw_enabled == 0 || TimelineOf(state_).SuspendsWithdrawals()) {
     return RejectReason::WITHDRAWALS_SUSPENDED;
   }
   if (gross < terms.min_withdrawal || withdrawal.amount <= 0) {
@@ -225,7 +225,8 @@ RejectReason WithdrawalCommands::Claim(Payment withdrawal, std::uint64_t claiman
     return RejectReason::ACCOUNT_DISABLED;
   }
   const NetworkTerms* const terms = FindTerms(withdrawal.asset, withdrawal.address.network);
-  if (terms == nullptr || terms->withdraw_enabled == 0 || TimelineOf(state_).is_held != 0) {
+  if (terms == nullptr || terms->withdraw_enabled == 0 ||
+      TimelineOf(state_).SuspendsWithdrawals()) {
     return RejectReason::WITHDRAWALS_SUSPENDED;
   }
   withdrawal.state = PaymentState::CLAIMED;

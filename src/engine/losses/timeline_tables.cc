@@ -43,8 +43,8 @@ TimelineView TimelineTables::View() const {
 
 void TimelineTables::AddRun(const LogRun& run) { runs_.Put({total_runs_++ % kRunsKept}, run); }
 
-std::uint64_t TimelineTables::NewestRun() const {
-  return total_runs_ == 0 ? 0 : runs_.rows()[(total_runs_ - 1) % kRunsKept].value.id;
+LogRun TimelineTables::NewestRun() const {
+  return total_runs_ == 0 ? LogRun() : runs_.rows()[(total_runs_ - 1) % kRunsKept].value;
 }
 
 std::uint64_t TimelineTables::Digest() const {

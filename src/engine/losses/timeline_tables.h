@@ -26,7 +26,7 @@ class TimelineTables {
   [[nodiscard]] TimelineView View() const;
   // Drops the oldest run if there is no room.
   void AddRun(const LogRun& run);
-  [[nodiscard]] std::uint64_t NewestRun() const;
+  [[nodiscard]] LogRun NewestRun() const;
 
   [[nodiscard]] std::uint64_t Digest() const;
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;

@@ -46,7 +46,7 @@ bool MustWaitForReconciliation(const TimelineState& timeline, std::span<const st
   if (!HasGuard(ContinuityGuard::kTimelineMoney)) {
     return false;
   }
-  if (!is_held && timeline.money_waits == 0) {
+  if (!is_held && timeline.money_waits == 0 && timeline.awaited_witnesses == 0) {
     // Nothing would reopen a closed market on its new cluster.
     return timeline.closed_markets != 0 && FamilyOf(id) == CommandFamily::kMigration;
   }
@@ -54,7 +54,7 @@ bool MustWaitForReconciliation(const TimelineState& timeline, std::span<const st
     case sbe::TransferOut::sbeTemplateId():
       return is_held || Decode<sbe::TransferOut>(command).reserved8() == 0;
     case sbe::InternalTransfer::sbeTemplateId():
-      return is_held || timeline.closed_markets != 0;
+      return timeline.SuspendsWithdrawals() || timeline.closed_markets != 0;
     default:
       return FamilyOf(id) == CommandFamily::kMigration ||
              (is_held && FamilyOf(id) == CommandFamily::kTransfer);
@@ -122,11 +122,7 @@ RejectReason TimelineCommands::Execute(const TimelineRequest& step, std::int64_t
       }
       break;
     case Kind::PROCEED:
-      if (before.is_held != 0) {
-        return RejectReason::NOT_RECONCILED;
-      }
-      tables.current.money_waits = 0;
-      break;
+      return Proceed(step);
     case Kind::RESUME:
       Resume((step.options & kTimelineResumesWithdrawals) != 0);
       break;
@@ -145,7 +141,7 @@ void TimelineCommands::Begin(const TimelineRequest& step) {
   TimelineState& timeline = tables.current;
   if (timeline.id == step.timeline ||
       (timeline.id != 0 && timeline.began_position > step.position) ||
-      (step.expected != 0 && step.expected != tables.NewestRun())) {
+      (step.expected != 0 && step.expected != tables.NewestRun().id)) {
     return;
   }
   timeline.id = step.timeline;
@@ -166,13 +162,41 @@ void TimelineCommands::Begin(const TimelineRequest& step) {
 
 void TimelineCommands::Run(const TimelineRequest& step) {
   TimelineTables& tables = OpenTimeline(state_);
-  if (step.number == tables.NewestRun()) {
+  if (step.number == tables.NewestRun().id) {
     return;
   }
   tables.AddRun({.id = step.number, .position = state_.clock.previous_position});
   if ((step.options & kTimelineAfterStart) != 0 && GuardStart(state_).custody) {
     ReportTerms();
   }
+  const std::uint8_t witnesses = step.options & kTimelineWitnesses;
+  if (witnesses != 0 && !tables.current.HasMarketsClosedByLoss() &&
+      HasGuard(ContinuityGuard::kStartWitnesses)) {
+    CloseMarkets();
+    tables.current.awaited_witnesses = witnesses;
+  }
+}
+
+RejectReason TimelineCommands::Proceed(const TimelineRequest& step) {
+  TimelineState& timeline = state_.timeline->current;
+  if ((step.options & kTimelineWitnesses) == 0) {
+    if (timeline.is_held != 0) {
+      return RejectReason::NOT_RECONCILED;
+    }
+    timeline.money_waits = 0;
+    return RejectReason::NONE;
+  }
+  // What a witness saw before this run says nothing about the disks that the run began on.
+  if (step.position <= state_.timeline->NewestRun().position) {
+    return RejectReason::STALE_REPAIR;
+  }
+  if ((timeline.awaited_witnesses & step.options) != 0) {
+    timeline.awaited_witnesses &= static_cast<std::uint8_t>(~step.options);
+    if (timeline.awaited_witnesses == 0) {
+      ReopenMarkets();
+    }
+  }
+  return RejectReason::NONE;
 }
 
 void TimelineCommands::ReportTerms() {
@@ -189,6 +213,7 @@ void TimelineCommands::CloseMarkets() {
 
 // A contract that does not trade has no liquidations.
 void TimelineCommands::CloseMarket(SymbolSlot slot) {
+  state_.timeline->current.awaited_witnesses = 0;  // no witness may reopen what a loss has closed
   const Symbol& symbol = state_.symbols[slot];
   const PendingUncross* const uncross =
       state_.HasPendingWork() ? state_.pending->auctions.Find({symbol.record.id}) : nullptr;
@@ -210,10 +235,8 @@ void TimelineCommands::ForgetClosure(std::uint32_t symbol_id) {
   }
 }
 
-void TimelineCommands::Resume(bool resumes_withdrawals) {
+void TimelineCommands::ReopenMarkets() {
   TimelineTables& tables = *state_.timeline;
-  tables.current.money_waits = 0;
-  tables.current.is_held = 0;
   tables.current.closed_markets = 0;
   for (const SymbolSlot slot : state_.symbols.by_id()) {
     const SymbolRecord& record = state_.symbols[slot].record;
@@ -224,6 +247,14 @@ void TimelineCommands::Resume(bool resumes_withdrawals) {
       tables.closed_markets.Erase({record.id});
     }
   }
+}
+
+void TimelineCommands::Resume(bool resumes_withdrawals) {
+  TimelineTables& tables = *state_.timeline;
+  tables.current.money_waits = 0;
+  tables.current.is_held = 0;
+  tables.current.awaited_witnesses = 0;
+  ReopenMarkets();
   if (!resumes_withdrawals || state_.custody == nullptr) {
     return;
   }

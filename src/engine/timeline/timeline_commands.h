@@ -46,9 +46,11 @@ class TimelineCommands {
   RejectReason Execute(const TimelineRequest& step, std::int64_t& result);
   void Begin(const TimelineRequest& step);
   void Run(const TimelineRequest& step);
+  RejectReason Proceed(const TimelineRequest& step);
   void ReportTerms();
   void CloseMarkets();
   void CloseMarket(SymbolSlot slot);
+  void ReopenMarkets();
   void Resume(bool resumes_withdrawals);
   RejectReason Own(const TimelineRequest& step);
 

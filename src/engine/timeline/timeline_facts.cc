@@ -181,6 +181,7 @@ void WriteTimelineReport(EventWriter& events, const TimelineState& timeline, std
   event.lastAction(timeline.last_action).result(result).closedMarkets(timeline.closed_markets);
   event.cause(static_cast<std::uint8_t>(timeline.cause));
   event.moneyWaits(timeline.money_waits).isHeld(timeline.is_held);
+  event.awaitedWitnesses(timeline.awaited_witnesses);
   events.Commit(event);
 }
 

@@ -96,7 +96,8 @@ void AddTimelineRow(const PrivateEvent& event, TimelineRows& rows) {
                   .closed_markets = report.closedMarkets(),
                   .cause = static_cast<TimelineCause>(report.cause()),
                   .money_waits = report.moneyWaits(),
-                  .is_held = report.isHeld()};
+                  .is_held = report.isHeld(),
+                  .awaited_witnesses = report.awaitedWitnesses()};
   } else if (event.template_id == sbe::TimelineRow::sbeTemplateId()) {
     auto row = Decode<sbe::TimelineRow>(event.message());
     rows.place = row.place();

@@ -206,6 +206,11 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"timelines", "close_markets", setting::Flag(config.timelines.closes_markets)},
       {"timelines", "detect_copies", setting::Flag(config.timelines.detects_copies)},
       {"timelines", "guard_starts", setting::Flag(config.timelines.guards_starts)},
+      {"timelines", "witness_wait_seconds",
+       setting::Number(0, 1'000'000,
+                       [&config](std::int64_t value) {
+                         config.timelines.witness_wait_ns = value * kNsPerSecond;
+                       })},
       {"journal", "sync", setting::Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
       {"journal", "segment_mib",

@@ -15,6 +15,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/time_units.h"
 #include "engine/matching_engine.h"
 #include "gateway/admin/actions/second_operator_rule.h"
 #include "gateway/gateway_limits.h"
@@ -78,6 +79,8 @@ struct TimelineConfig {
   bool detects_copies = false;
   // Whether a start of all nodes skips the ids and addresses that a lost tail may have used.
   bool guards_starts = false;
+  // How long such a start keeps the markets closed for a silent Coordinator or second site.
+  std::int64_t witness_wait_ns = 30 * kNsPerSecond;
 };
 
 struct FixConfig {

@@ -68,7 +68,10 @@ void OffsiteKeeper::Start(std::function<void(std::int64_t)> ask_store) {
   };
   position_.Require([this] { return driver_.begun_position(); },
                     [this, on_demand] { loop_.Post(on_demand); });
-  loop_.Every(std::chrono::milliseconds(250), [this] { Step(); });
+  loop_.Every(std::chrono::milliseconds(250), [this] {
+    Step();
+    timeline_.AskSecondSite(position_);
+  });
   loop_.Start();
 }
 

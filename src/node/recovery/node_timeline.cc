@@ -4,6 +4,7 @@
 #include <random>
 #include <utility>
 
+#include "base/clock.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
@@ -13,8 +14,12 @@
 namespace lockstep {
 namespace {
 
-bool AwaitsReconciliation(const TimelineState& state) {
-  return state.money_waits != 0 || state.is_held != 0 || state.closed_markets != 0;
+std::uint8_t WitnessesOf(const ExchangeConfig& config) {
+  if (config.timelines.witness_wait_ns == 0) {
+    return 0;
+  }
+  return (config.coordinator.service.empty() ? 0 : kTimelineCoordinator) |
+         (config.standby || !config.offsite_store.empty() ? kTimelineSecondSite : 0);
 }
 
 std::uint64_t RandomTimelineBits() {
@@ -28,18 +33,20 @@ NodeTimeline::NodeTimeline(const ExchangeConfig& config, const Leadership& leade
                            const StateMachineDriver& driver, std::int64_t started_ns,
                            std::function<bool(std::span<const std::byte> command)> submit)
     : directory_(config.data_directory),
-      keeper_({.progress =
-                   [&leadership, &driver] {
-                     return TimelineKeeper::Progress{.epoch = leadership.ingress_epoch(),
-                                                     .rules = driver.rules(),
-                                                     .position = driver.applied_position(),
-                                                     .time_ns = driver.time_ns()};
-                   },
-               .submit = std::move(submit),
-               .random = RandomTimelineBits,
-               .closes_markets = config.timelines.closes_markets,
-               .started_ns =
-                   config.timelines.guards_starts ? std::optional(started_ns) : std::nullopt}) {}
+      keeper_(
+          {.progress =
+               [&leadership, &driver] {
+                 return TimelineKeeper::Progress{.epoch = leadership.ingress_epoch(),
+                                                 .rules = driver.rules(),
+                                                 .position = driver.applied_position(),
+                                                 .time_ns = driver.time_ns()};
+               },
+           .submit = std::move(submit),
+           .random = RandomTimelineBits,
+           .closes_markets = config.timelines.closes_markets,
+           .started_ns = config.timelines.guards_starts ? std::optional(started_ns) : std::nullopt,
+           .witnesses = WitnessesOf(config),
+           .witness_wait_ns = config.timelines.witness_wait_ns}) {}
 
 Status NodeTimeline::Open() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto loss, ReadLossNote(directory_));
@@ -68,9 +75,9 @@ Status NodeTimeline::NoteLoss(LossNote loss) {
 }
 
 void NodeTimeline::Watch() {
-  keeper_.Step();
+  keeper_.Step(SystemClock().MonotonicNs());
   const TimelineState state = keeper_.state();
-  const std::uint64_t open = AwaitsReconciliation(state) ? state.id : 0;
+  const std::uint64_t open = state.AwaitsReconciliation() ? state.id : 0;
   if (open != reported_ && open != 0) {
     LogWarning("timeline",
                "timeline {} began at position {} ({}), and {} markets are closed: run `lockstep "
@@ -93,17 +100,21 @@ void NodeTimeline::AddTo(NodeStatus& status) const {
   }
   const TimelineState state = keeper_.state();
   status.timeline = static_cast<std::int64_t>(state.id);
-  status.is_unreconciled = AwaitsReconciliation(state);
+  status.is_unreconciled = state.AwaitsReconciliation();
 }
 
 void NodeTimeline::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge("lockstep_timeline_unreconciled",
                    "1: entries may have been lost, and money or markets wait for reconciliation",
-                   {}, [this] { return AwaitsReconciliation(keeper_.state()) ? 1.0 : 0.0; });
+                   {}, [this] { return keeper_.state().AwaitsReconciliation() ? 1.0 : 0.0; });
 }
 
 std::string NodeTimeline::Notice() const {
-  return AwaitsReconciliation(keeper_.state()) ? "the timeline is not reconciled\n" : "";
+  const TimelineState state = keeper_.state();
+  if (state.AwaitsReconciliation()) {
+    return "the timeline is not reconciled\n";
+  }
+  return state.awaited_witnesses != 0 ? "the markets wait for a witness of this start\n" : "";
 }
 
 }  // namespace lockstep

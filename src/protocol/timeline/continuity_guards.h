@@ -30,6 +30,7 @@ enum class ContinuityGuard : std::uint8_t {
   // What the first run after a start does, because the disks may have gone back.
   kStartIds,        // moves ids beyond any that may be lost
   kStartAddresses,  // retires unused addresses
+  kStartWitnesses,  // keeps markets and money closed until the witnesses have compared the log
 
   // Witnesses of a silent rollback.
   kPointCheck,    // a cluster that lacks the caller's point executes nothing

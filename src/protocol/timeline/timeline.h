@@ -52,7 +52,16 @@ struct TimelineState {
   TimelineCause cause = TimelineCause::kNone;
   std::uint8_t money_waits = 0;  // the timeline has not been compared with the other clusters
   std::uint8_t is_held = 0;      // a difference is known, or a reconciliation is under way
-  std::uint8_t reserved = 0;
+  // Bits of kTimelineWitnesses. While any is set, the closed markets are those of a start.
+  std::uint8_t awaited_witnesses = 0;
+
+  [[nodiscard]] bool HasMarketsClosedByLoss() const {
+    return closed_markets != 0 && awaited_witnesses == 0;
+  }
+  [[nodiscard]] bool AwaitsReconciliation() const {
+    return money_waits != 0 || is_held != 0 || HasMarketsClosedByLoss();
+  }
+  [[nodiscard]] bool SuspendsWithdrawals() const { return is_held != 0 || awaited_witnesses != 0; }
 };
 
 // The part of a log that one leader wrote in one term or process.
@@ -79,6 +88,10 @@ inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
 inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
 inline constexpr std::uint8_t kTimelineCredited = 8;            // END
 inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN
+// The witnesses for which RUN begins to wait, and for which PROCEED ends the wait.
+inline constexpr std::uint8_t kTimelineCoordinator = 32;
+inline constexpr std::uint8_t kTimelineSecondSite = 64;
+inline constexpr std::uint8_t kTimelineWitnesses = kTimelineCoordinator | kTimelineSecondSite;
 
 using ClusterName = FixedText<kMaxClusterNameBytes>;
 

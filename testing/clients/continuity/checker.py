@@ -32,8 +32,6 @@ def bans_stay_in_force(history: History, outcome: Outcome) -> Iterator[str]:
         if missing := set(CLUSTERS) - outcome.enforcers[ban["ban"]]:
             yield f"2: {sorted(missing)} do not enforce {ban}"
         for entry in history.of("let in"):
-            if any(loss.until < entry.ended and entry.began < loss.noticed for loss in history.losses):
-                continue
             if entry["ban"] == ban["ban"] and {event["cluster"] for event in sightings if event.ended < entry.began} == set(CLUSTERS):
                 yield f"2: a ban that was in force has lapsed: {entry}"
 
@@ -83,7 +81,7 @@ def money_waits_after_a_loss(history: History, _: Outcome) -> Iterator[str]:
     for loss in history.losses:
         for event in history.of("withdrew", "transferred"):
             must_wait = loss.cluster == HOME if event.kind == "withdrew" else loss.is_behind_offsite and loss.cluster == event["source"]
-            if must_wait and max(loss.until, loss.noticed) < event.began and event.ended < loss.reconciled:
+            if must_wait and loss.until < event.began and event.ended < loss.reconciled:
                 yield f"5: {loss.cluster} has moved money before it was reconciled: {event}"
 
 

@@ -81,7 +81,6 @@ class ClusterFaults:
         for host in (self.cluster.standby, *witnesses):
             host.reconnect()
         insist(lambda: require(self.operator.at(self.cluster.name, "GET", "timeline")["timeline"], "no witness has noticed the rollback"))
-        self.workload.history.losses[-1].noticed = time.monotonic()
 
     def _restore(self) -> None:
         """Goes back to a position in the backup store, or in the variant to a single backup."""

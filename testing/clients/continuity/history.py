@@ -37,7 +37,6 @@ class Loss:
     since: float
     until: float
     is_behind_offsite: bool  # it has also forgotten transfers that have arrived
-    noticed: float = 0  # of a disk snapshot: when a witness had called
     reconciled: float = math.inf  # when the operator began to reconcile
 
     def covers(self, event: Event) -> bool:

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/logging.h"
 #include "lockstep_sbe/TimelineStepKind.h"
 #include "protocol/rules.h"
 #include "protocol/timeline/continuity_guards.h"
@@ -64,15 +65,17 @@ void TimelineKeeper::OpenEpoch(std::uint64_t epoch, EntryBuilder& entry) {
   if (begins) {
     add(BeginRequest(loss_));
   }
-  const bool guards_start =
-      has_timelines && !begins && parts_.started_ns && now.time_ns < *parts_.started_ns;
+  std::uint8_t guards = 0;
+  if (has_timelines && parts_.started_ns && begins) {
+    guards = parts_.witnesses & kTimelineCoordinator;  // which repeats the lost freezes
+  } else if (has_timelines && parts_.started_ns && now.time_ns < *parts_.started_ns) {
+    guards = parts_.witnesses | kTimelineAfterStart;
+  }
   epoch_ = epoch;
   run_ = NewId();
-  is_run_submitted_ = guards_start || !view_.runs().empty();
+  is_run_submitted_ = guards != 0 || !view_.runs().empty();
   if (is_run_submitted_) {
-    add({.kind = sbe::TimelineStepKind::RUN,
-         .number = run_,
-         .options = guards_start ? kTimelineAfterStart : std::uint8_t{0}});
+    add({.kind = sbe::TimelineStepKind::RUN, .number = run_, .options = guards});
   }
 }
 
@@ -82,13 +85,47 @@ bool TimelineKeeper::IsEpochOpened() const {
   return now.epoch == epoch_ && !is_run_submitted_ && !IsLossOpen(loss_, now);
 }
 
-void TimelineKeeper::Step() {
+void TimelineKeeper::Step(std::int64_t monotonic_ns) {
   const std::scoped_lock lock(mutex_);
-  if (const Progress now = parts_.progress(); loss_.cause == TimelineCause::kNewLog &&
-                                              now.epoch != 0 && now.rules >= kRulesOfTimelines &&
-                                              IsLossOpen(loss_, now)) {
+  const Progress now = parts_.progress();
+  if (loss_.cause == TimelineCause::kNewLog && now.epoch != 0 && now.rules >= kRulesOfTimelines &&
+      IsLossOpen(loss_, now)) {
     Submit(BeginRequest(loss_));
   }
+  if (!LeadsAndAwaits(kTimelineWitnesses, now)) {
+    wait_ends_ns_.reset();
+  } else if (!wait_ends_ns_) {
+    LogInfo("timeline", "markets accept only cancels until the witnesses confirm this start");
+    wait_ends_ns_ = monotonic_ns + parts_.witness_wait_ns;
+  } else if (monotonic_ns >= *wait_ends_ns_) {
+    LogWarning("timeline", "the markets open, although {} has not confirmed this start",
+               LeadsAndAwaits(kTimelineCoordinator, now) ? "the Coordinator" : "the second site");
+    EndWait(kTimelineWitnesses, now);
+  }
+}
+
+void TimelineKeeper::AskSecondSite(OffsitePosition& offsite) {
+  const std::scoped_lock lock(mutex_);
+  const Progress now = parts_.progress();
+  if (!LeadsAndAwaits(kTimelineSecondSite, now)) {
+    return;
+  }
+  if (offsite.Covers(view_.runs().back().position + 1)) {
+    EndWait(kTimelineSecondSite, now);
+  } else {
+    offsite.Demand();
+  }
+}
+
+bool TimelineKeeper::LeadsAndAwaits(std::uint8_t witnesses, const Progress& now) const {
+  return now.epoch != 0 && (view_.state.awaited_witnesses & witnesses) != 0;
+}
+
+void TimelineKeeper::EndWait(std::uint8_t witnesses, const Progress& now) const {
+  Submit({.kind = sbe::TimelineStepKind::PROCEED,
+          .timeline = view_.state.id,
+          .position = now.position,
+          .options = witnesses});
 }
 
 TimelineKeeper::Finding TimelineKeeper::Check(const LogPoint& point) {

@@ -5,7 +5,8 @@
 // repeats of both commands.
 //
 // A disk snapshot that is put back leaves no trace, but the nodes must start again. So a node that
-// guards starts also logs a run if no entry is as new as its process.
+// guards starts also logs a run if no entry is as new as its process. That run waits for the
+// witnesses, and the leader ends the wait if they stay silent.
 // Threads: any.
 #pragma once
 
@@ -17,6 +18,7 @@
 #include <span>
 #include <utility>
 
+#include "gateway/offsite/offsite_position.h"
 #include "protocol/entry.h"
 #include "protocol/timeline/log_point.h"
 #include "protocol/timeline/loss_note.h"
@@ -41,6 +43,8 @@ class TimelineKeeper final : public TimelineListener {
     std::function<std::uint64_t()> random;
     std::optional<bool> closes_markets{};      // unset: only after a promotion
     std::optional<std::int64_t> started_ns{};  // in log time; unset: starts are not guarded
+    std::uint8_t witnesses = 0;  // bits of kTimelineWitnesses, for which a guarded start waits
+    std::int64_t witness_wait_ns = 0;
   };
   enum class Finding : std::uint8_t {
     kPresent,     // or lost, but a timeline has begun since
@@ -66,7 +70,9 @@ class TimelineKeeper final : public TimelineListener {
   // Whether the commands of OpenEpoch have been applied.
   [[nodiscard]] bool IsEpochOpened() const;
   // Call a few times a second. An empty log begins under rules 0, so its timeline must come later.
-  void Step();
+  void Step(std::int64_t monotonic_ns);
+  // Call a few times a second. A second site that has copied this run has no entry that the log lacks.
+  void AskSecondSite(OffsitePosition& offsite);
 
   [[nodiscard]] Finding Check(const LogPoint& point);
   // The second site has an entry with this time, which the log lacks. May be repeated.
@@ -82,6 +88,8 @@ class TimelineKeeper final : public TimelineListener {
   [[nodiscard]] bool IsAccountedFor(const LogPoint& point, const Progress& now) const;
   [[nodiscard]] TimelineRequest BeginRequest(const LossNote& loss) const;
   [[nodiscard]] std::uint64_t NewId() const;
+  [[nodiscard]] bool LeadsAndAwaits(std::uint8_t witnesses, const Progress& now) const;
+  void EndWait(std::uint8_t witnesses, const Progress& now) const;
   bool Submit(const TimelineRequest& step) const;
 
   const Parts parts_;
@@ -92,6 +100,7 @@ class TimelineKeeper final : public TimelineListener {
   std::uint64_t run_ = 0;          // of that epoch
   std::uint64_t applied_run_ = 0;  // this node's newest run in the log
   bool is_run_submitted_ = false;
+  std::optional<std::int64_t> wait_ends_ns_;  // monotonic
 };
 
 }  // namespace lockstep
