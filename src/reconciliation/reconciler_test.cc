@@ -423,6 +423,19 @@ TEST_F(ReconcilerTest, TheHoldingsRevealAWithdrawalThatTheRecordOmits) {
   EXPECT_THAT(Withdraw(5), HasSubstr("approved"));
 }
 
+TEST_F(ReconcilerTest, UndatedDepositsLeaveRoomForOtherPayments) {
+  Open();
+  OfferWithdrawals();
+  A().Send("set_pool_sizes accounts=8");
+  const std::string deposit = "credit_deposit asset=2 network=N target=1 amount=1 external_id=d";
+  for (int i = 0; i < 7 * 64; ++i) {
+    ASSERT_THAT(A().Send(deposit + std::to_string(i)), HasSubstr("confirmed"));
+  }
+  EXPECT_THAT(A().Send(deposit), HasSubstr("exchange_full"));
+  EXPECT_THAT(A().Send(deposit + " arrived=1"), HasSubstr("confirmed"));
+  EXPECT_THAT(Withdraw(5), HasSubstr("approved"));
+}
+
 TEST_F(ReconcilerTest, AnUpgradeIsNoDifference) {
   Open(8);
   A().Send("new account=1 symbol=1 buy limit price=1 qty=200 gtc");

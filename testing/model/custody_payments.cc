@@ -64,15 +64,21 @@ Reason Custody::CheckFunds(std::uint32_t asset, std::int64_t amount) {
 }
 
 void Custody::ExpireReceipts() {
-  for (int count = 0; count < 4 && !state_.expiring.empty(); ++count) {
-    const CustodyState::Expiring oldest = state_.expiring.front();
-    if ((engine_.now_ns_ / kNsPerSecond - oldest.finished_s) / 86'400 >= 30 &&
-        CountRows().receipts > 32 * PoolOfAccounts()) {
-      state_.expired.insert(oldest.id);
-      state_.horizon_s = std::max(state_.horizon_s, oldest.horizon_s);
-      state_.expiring.pop_front();
+  const auto take_from = [&](auto& queue) {
+    for (int count = 0; count < 4 && !queue.empty(); ++count) {
+      const CustodyState::Expiring oldest = queue.front();
+      if ((engine_.now_ns_ / kNsPerSecond - oldest.finished_s) / 86'400 >= 30 &&
+          CountRows().receipts > 32 * PoolOfAccounts()) {
+        state_.expired.insert(oldest.id);
+        state_.horizon_s = std::max(state_.horizon_s, oldest.horizon_s);
+        queue.pop_front();
+      }
     }
+  };
+  if (state_.last_undated_ns == 0 || state_.last_dated_ns - state_.last_undated_ns > kNsPerDay) {
+    take_from(state_.expiring_deposits);
   }
+  take_from(state_.expiring_withdrawals);
 }
 
 Reason Custody::Credit(Command command) {
@@ -122,7 +128,8 @@ Reason Custody::Credit(Command command) {
   if (deposit.amount <= 0 || total + deposit.amount > limits::kMaxAmount) {
     return INVALID_AMOUNT;
   }
-  if (CountRows().receipts >= 64 * PoolOfAccounts()) {
+  const auto reserved = engine_.rules_ >= 9 && arrived_s == 0 ? PoolOfAccounts() / 8 : 0;
+  if (CountRows().receipts >= 64 * (PoolOfAccounts() - reserved)) {
     return EXCHANGE_FULL;
   }
   if (const Reason reason = AdmitOperator(command, 3, deposit.asset, deposit.amount);
@@ -131,8 +138,9 @@ Reason Custody::Credit(Command command) {
   }
   deposit.owner = deposit.account;
   deposit = Record(deposit);
-  if (arrived_s != 0) {
-    state_.expiring.push_back({deposit.id, now_s, now_s + 86'400});
+  if (engine_.rules_ >= 9) {
+    (arrived_s == 0 ? state_.last_undated_ns : state_.last_dated_ns) = engine_.now_ns_;
+    state_.expiring_deposits.push_back({deposit.id, now_s, now_s + 86'400});
   }
   total += deposit.amount;
   EnsureRow(deposit.account);
@@ -313,7 +321,7 @@ Reason Custody::Advance(Command command) {
 Reason Custody::End(Payment& withdrawal, std::uint8_t state) {
   withdrawal.state = state;
   if (engine_.rules_ >= 9) {
-    state_.expiring.push_back({withdrawal.id, engine_.now_ns_ / kNsPerSecond});
+    state_.expiring_withdrawals.push_back({withdrawal.id, engine_.now_ns_ / kNsPerSecond});
   }
   *std::ranges::find(state_.open, withdrawal.id) = state_.open.back();
   state_.open.pop_back();

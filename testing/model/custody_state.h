@@ -46,9 +46,12 @@ struct CustodyState {
   std::vector<std::uint64_t> open;  // ids of open withdrawals, in the order of the query
   std::map<std::pair<std::uint64_t, std::uint32_t>, Moved> moved_alone;  // by operator and asset
   std::map<std::uint64_t, Proposal> proposals;                           // by place
-  std::deque<Expiring> expiring;                                         // oldest first
+  std::deque<Expiring> expiring_deposits;                                // oldest first
+  std::deque<Expiring> expiring_withdrawals;                             // oldest first
   std::set<std::uint64_t> expired;                                       // payment ids
   std::int64_t horizon_s = 0;
+  std::int64_t last_undated_ns = 0;  // when such a deposit was credited
+  std::int64_t last_dated_ns = 0;
 
   // Whether the payment's external id or client id is still recognised.
   [[nodiscard]] bool KnowsIdOf(const Payment& payment) const {

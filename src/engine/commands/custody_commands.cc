@@ -186,7 +186,8 @@ RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> c
 RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) {
   ExpireReceipts();
   auto codec = Decode<sbe::CreditDeposit>(command);
-  const std::uint32_t arrived_s = state_.rules() >= kRulesOfExpiringReceipts ? codec.reserved() : 0;
+  const bool expires = state_.rules() >= kRulesOfExpiringReceipts;
+  const std::uint32_t arrived_s = expires ? codec.reserved() : 0;
   const auto address = ReadAddress(codec);
   const std::string_view external_id = codec.getExternalIdAsStringView();
   if (!address) {
@@ -235,7 +236,9 @@ RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) 
       deposit.amount > limits::kMaxAmount - state_.ledger.Totals(asset).net_deposits) {
     return RejectReason::INVALID_AMOUNT;
   }
-  if (!HasRoom(custody.receipts)) {
+  // Undated deposits leave room for withdrawals, and for the dated ones that let receipts expire.
+  const std::uint32_t pool = state_.Capacity(Pool::kAccounts);
+  if (!custody.receipts.HasRoom(expires && arrived_s == 0 ? pool - pool / 8 : pool)) {
     return RejectReason::EXCHANGE_FULL;
   }
   if (const RejectReason reason =
@@ -246,7 +249,8 @@ RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) 
 
   custody.last_payment_id = deposit.id;
   custody.receipts.Put(key, {deposit.id, ContentOf(deposit)});
-  if (arrived_s != 0) {
+  if (expires) {
+    custody.NoteDeposit(arrived_s != 0, state_.clock.now_ns);
     custody.LetExpire({.id_key = key}, state_.clock.now_ns);
   }
   state_.ledger.AddDeposit(asset, deposit.amount);

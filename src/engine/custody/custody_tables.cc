@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-// Set in the last payment id of a snapshot that has the queue of expiring payments.
+// Set in the last payment id of a snapshot that has the queues of expiring payments.
 constexpr std::uint64_t kHasExpiryQueue = std::uint64_t{1} << 63U;
 
 // Visits the tables in the order of a snapshot.
@@ -95,14 +95,30 @@ std::int64_t CustodyTables::HeldIn(std::uint32_t asset_id) const {
 
 void CustodyTables::LetExpire(ExpiringPayment payment, std::int64_t now_ns) {
   payment.finished_s = now_ns / kNsPerSecond;
-  expiring_.Put({expiry_.queued++}, payment);
+  const QueueKind kind = payment.withdrawal == 0 ? kDeposits : kWithdrawals;
+  expiring_.Put({expiry_.queues[kind].end++, kind}, payment);
+}
+
+void CustodyTables::NoteDeposit(bool is_dated, std::int64_t now_ns) {
+  if (!is_dated) {
+    expiry_.undated_ns = now_ns;
+  } else if (now_ns - expiry_.undated_ns > kNsPerDay) {
+    expiry_.undated_ns = 0;
+  }
 }
 
 void CustodyTables::ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns) {
+  if (expiry_.undated_ns == 0) {
+    ExpireOldest(kDeposits, accounts, now_ns);
+  }
+  ExpireOldest(kWithdrawals, accounts, now_ns);
+}
+
+void CustodyTables::ExpireOldest(QueueKind kind, std::uint32_t accounts, std::int64_t now_ns) {
   constexpr std::int64_t kMinAgeNs = 30 * kNsPerDay;
   constexpr int kMaxPayments = 4;  // frees more receipts than a command adds
   for (int i = 0; i < kMaxPayments; ++i) {
-    const TableKey place{expiry_.queued - expiring_.rows().size()};
+    const TableKey place{expiry_.queues[kind].first, kind};
     const ExpiringPayment* const oldest = expiring_.Find(place);
     if (oldest == nullptr || now_ns - oldest->finished_s * kNsPerSecond < kMinAgeNs ||
         2 * receipts.rows().size() <= decltype(receipts)::CapacityFor(accounts)) {
@@ -113,12 +129,13 @@ void CustodyTables::ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns) 
         receipts.Erase(key);
       }
     }
-    if (oldest->withdrawal == 0) {
+    if (kind == kDeposits) {
       // The latest arrival that the deposit could state, so a repeat need not state the same one.
       expiry_.horizon_s = static_cast<std::uint64_t>(oldest->finished_s + kNsPerDay / kNsPerSecond);
     }
     expiry_.withdrawal = std::max(expiry_.withdrawal, oldest->withdrawal);
     expiring_.Erase(place);
+    ++expiry_.queues[kind].first;
   }
 }
 
@@ -132,18 +149,16 @@ std::uint32_t CustodyTables::NeededAccounts() const {
 std::uint64_t CustodyTables::Digest() const {
   std::uint64_t digest = last_payment_id;
   ForEachTable(*this, [&](const auto& table) { digest = Mix(digest, table.digest()); });
-  return expiry_.queued == 0 ? digest
-                             : Mix(Mix(digest, expiring_.digest(), expiry_.withdrawal),
-                                   expiry_.queued, expiry_.horizon_s);
+  return HasQueues() ? MixWords<sizeof(expiry_)>(Mix(digest, expiring_.digest()), &expiry_)
+                     : digest;
 }
 
 bool CustodyTables::Write(SnapshotWriter& writer) const {
-  const std::uint64_t first_word = last_payment_id | (expiry_.queued == 0 ? 0 : kHasExpiryQueue);
+  const std::uint64_t first_word = last_payment_id | (HasQueues() ? kHasExpiryQueue : 0);
   bool is_written = writer.Write(std::as_bytes(std::span(&first_word, 1)));
   ForEachTable(*this, [&](const auto& table) { is_written = is_written && table.Write(writer); });
-  return is_written &&
-         (expiry_.queued == 0 ||
-          (writer.Write(std::as_bytes(std::span(&expiry_, 1))) && expiring_.Write(writer)));
+  return is_written && (!HasQueues() || (writer.Write(std::as_bytes(std::span(&expiry_, 1))) &&
+                                         expiring_.Write(writer)));
 }
 
 Status CustodyTables::Read(SnapshotReader& reader, std::uint32_t max_accounts) {

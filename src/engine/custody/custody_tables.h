@@ -5,6 +5,7 @@
 // their own memory, which an engine reserves when it gets its first custody command.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -85,6 +86,9 @@ class CustodyTables {
 
   // Requires that the payment has a receipt, so the queue always has room.
   void LetExpire(ExpiringPayment payment, std::int64_t now_ns);
+  // Call for each new deposit. Once a deposit's receipt has expired, undated deposits are refused.
+  // So deposits keep their receipts until the connector has dated all of them for a day.
+  void NoteDeposit(bool is_dated, std::int64_t now_ns);
   // Erases the receipts of a few old payments, if the table is over half full with this pool.
   void ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns);
   // Whether a deposit without a receipt may have been credited. 0 stands for any time.
@@ -109,14 +113,26 @@ class CustodyTables {
   KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey, OutcomeKey, ProposalKey
 
  private:
+  enum QueueKind : std::uint8_t { kDeposits, kWithdrawals };
+  struct Queue {
+    std::uint64_t first = 0;
+    std::uint64_t end = 0;
+  };
   struct Expiry {
-    std::uint64_t queued = 0;      // payments so far; 0: snapshots and digests omit the queue
-    std::uint64_t horizon_s = 0;   // a day after the credit of the last expired deposit
-    std::uint64_t withdrawal = 0;  // the highest id whose outcome has expired
+    std::array<Queue, 2> queues{};  // by QueueKind
+    std::int64_t undated_ns = 0;    // the last undated deposit; 0: deposits are dated
+    std::uint64_t horizon_s = 0;    // a day after the credit of the last expired deposit
+    std::uint64_t withdrawal = 0;   // the highest id whose outcome has expired
   };
 
+  // Snapshots and digests omit the queues until a payment has joined one.
+  [[nodiscard]] bool HasQueues() const {
+    return expiry_.queues[kDeposits].end != 0 || expiry_.queues[kWithdrawals].end != 0;
+  }
+  void ExpireOldest(QueueKind kind, std::uint32_t accounts, std::int64_t now_ns);
+
   Expiry expiry_;
-  KeyedTable<ExpiringPayment, 64> expiring_;  // numbered from 0, without gaps
+  KeyedTable<ExpiringPayment, 64> expiring_;  // place in the queue, QueueKind
 };
 
 }  // namespace lockstep
