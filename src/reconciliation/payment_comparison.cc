@@ -173,9 +173,6 @@ Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
                                                     ParkedClaim(id).Add("txId", transaction)));
     }
   }
-  for (const TimelineRequest& payout : comparison.payouts) {
-    LOCKSTEP_RETURN_IF_ERROR(client.Send(cluster, payout));
-  }
   return Status::Ok();
 }
 

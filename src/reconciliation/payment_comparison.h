@@ -35,8 +35,8 @@ struct PaymentComparison {
                                                   const ClusterFacts& cluster,
                                                   const PaymentComparison& comparison);
 
-// Books the record's payments. Requires a held cluster that needs no timeline. Adds the refused
-// deposits to `unrepaired`.
+// Books the record's payments, except `payouts`. Requires a held cluster that needs no timeline.
+// Adds the refused deposits to `unrepaired`.
 [[nodiscard]] Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
                                     const PaymentComparison& comparison,
                                     std::vector<std::string>& unrepaired);

@@ -21,6 +21,7 @@ namespace {
 constexpr int kMaxRepairRounds = 8;
 // Enough to drop the largest possible book.
 constexpr int kMaxDisownSteps = 100'000;
+constexpr std::string_view kSecondOperatorCode = "-9022";
 
 class MoneyReconciler {
  public:
@@ -144,6 +145,9 @@ class MoneyReconciler {
     if (options_.custody) {
       LOCKSTEP_RETURN_IF_ERROR(ReadPayments());
       LOCKSTEP_RETURN_IF_ERROR(RepairPayments(client_, Custodian(), payments_, report_.unrepaired));
+      for (const TimelineRequest& payout : payments_.payouts) {
+        LOCKSTEP_RETURN_IF_ERROR(SendOrPropose(Custodian(), payout));
+      }
       LOCKSTEP_RETURN_IF_ERROR(Read());
     }
     LOCKSTEP_RETURN_IF_ERROR(RepairClusters());
@@ -221,6 +225,20 @@ class MoneyReconciler {
     return state ? Status::Ok() : state.error();
   }
 
+  // Goes on past a booking that needs a second operator, so that one run proposes them all.
+  Status SendOrPropose(const ClusterFacts& cluster, const TimelineRequest& step) {
+    std::int64_t remaining = 1;  // only DISOWN leaves any
+    for (int i = 0; remaining != 0 && i < kMaxDisownSteps; ++i) {
+      const Status status = client_.Send(cluster, step, &remaining);
+      if (status.message().contains(kSecondOperatorCode)) {
+        ++proposals_;
+        break;
+      }
+      LOCKSTEP_RETURN_IF_ERROR(status);
+    }
+    return Status::Ok();
+  }
+
   Status RepairClusters() {
     for (int round = 0; !comparison_.repairs.empty(); ++round) {
       if (!comparison_.gaps.empty() && !options_.accepts_gaps) {
@@ -233,12 +251,18 @@ class MoneyReconciler {
       }
       for (const auto& [cluster, step] : comparison_.repairs) {
         LOCKSTEP_RETURN_IF_ERROR(ConfirmOwner(cluster, step));
-        std::int64_t remaining = 1;  // only DISOWN leaves any
-        for (int i = 0; remaining != 0 && i < kMaxDisownSteps; ++i) {
-          LOCKSTEP_RETURN_IF_ERROR(client_.Send(Named(cluster), step, &remaining));
-        }
+        LOCKSTEP_RETURN_IF_ERROR(SendOrPropose(Named(cluster), step));
+      }
+      if (proposals_ != 0) {
+        break;
       }
       LOCKSTEP_RETURN_IF_ERROR(Read());
+    }
+    if (proposals_ != 0) {
+      return {StatusCode::kInvalidArgument,
+              fmt::format("a second operator must run the same command, today or tomorrow (UTC), "
+                          "to approve {} of the repairs",
+                          proposals_)};
     }
     return Status::Ok();
   }
@@ -314,6 +338,7 @@ class MoneyReconciler {
   ClusterComparison comparison_;
   PaymentComparison payments_;
   std::map<std::pair<std::string, std::string>, std::uint64_t> last_sent_;  // source, target
+  int proposals_ = 0;
   MoneyReport report_;
 };
 

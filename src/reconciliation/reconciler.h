@@ -81,8 +81,8 @@ struct MoneyReport {
 };
 
 // Changes nothing without `apply`. Returns the first error of `call`, or kInvalidArgument for a
-// gap that was not accepted, a possible double debit, holdings below the books, and a repair on a
-// cluster under older rules.
+// gap that was not accepted, a possible double debit, holdings below the books, a repair that awaits
+// a second operator, and a repair on a cluster under older rules.
 [[nodiscard]] Result<MoneyReport> ReconcileMoney(const ClusterCall& call,
                                                  const MoneyOptions& options);
 

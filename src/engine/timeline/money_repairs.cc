@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "engine/commands/perpetual_commands.h"
+#include "engine/commands/second_operator.h"
 #include "engine/commands/transfer_commands.h"
 #include "engine/losses/timeline_tables.h"
 #include "engine/perpetual/risk/margin.h"
@@ -24,7 +25,8 @@ CrossingKey CrossingOf(const TimelineRequest& step, bool is_sent) {
 
 }  // namespace
 
-RejectReason MoneyRepairs::Execute(const TimelineRequest& step, std::int64_t& result) {
+RejectReason MoneyRepairs::Execute(const TimelineRequest& step, std::span<const std::byte> command,
+                                   std::int64_t& result) {
   using Kind = sbe::TimelineStepKind;
   const bool has_peer =
       step.kind != Kind::PAYOUT && (step.kind != Kind::COLLECT || step.peer.size() != 0);
@@ -47,9 +49,9 @@ RejectReason MoneyRepairs::Execute(const TimelineRequest& step, std::int64_t& re
   if (state_.assets.Find(step.asset) == 0) {
     return RejectReason::UNKNOWN_ASSET;
   }
-  return step.kind == Kind::CORRECT   ? Correct(step)
+  return step.kind == Kind::CORRECT   ? Correct(step, command)
          : step.kind == Kind::COLLECT ? Collect(step, result)
-                                      : Payout(step);
+                                      : Payout(step, command);
 }
 
 RejectReason MoneyRepairs::CheckPeer(const TimelineRequest& step) const {
@@ -78,7 +80,8 @@ std::int64_t MoneyRepairs::ShortfallOf(const TimelineRequest& step) const {
   return owed == nullptr ? 0 : *owed;
 }
 
-RejectReason MoneyRepairs::CheckBooking(const TimelineRequest& step, std::int64_t change) const {
+RejectReason MoneyRepairs::AdmitBooking(const TimelineRequest& step,
+                                        std::span<const std::byte> command, std::int64_t change) {
   const TimelineTables& tables = *state_.timeline;
   const std::int64_t total = state_.ledger.Totals(state_.assets.Find(step.asset)).net_deposits;
   if (change > limits::kMaxAmount - total || -change > limits::kMaxAmount - ShortfallOf(step)) {
@@ -87,7 +90,8 @@ RejectReason MoneyRepairs::CheckBooking(const TimelineRequest& step, std::int64_
   const bool has_room =
       change > 0 ? state_.accounts.Find(step.account) != kNoAccount || state_.HasRoomForAccount()
                  : ShortfallOf(step) != 0 || tables.shortfalls.HasRoom(tables.max_repairs);
-  return has_room ? RejectReason::NONE : RejectReason::EXCHANGE_FULL;
+  return has_room ? AdmitOperatorAction(state_, command, step.asset, std::max(change, -change))
+                  : RejectReason::EXCHANGE_FULL;
 }
 
 void MoneyRepairs::Book(const TimelineRequest& step, std::int64_t change) {
@@ -117,7 +121,8 @@ void MoneyRepairs::Book(const TimelineRequest& step, std::int64_t change) {
                            .note = step.peer.view()});
 }
 
-RejectReason MoneyRepairs::Correct(const TimelineRequest& step) {
+RejectReason MoneyRepairs::Correct(const TimelineRequest& step,
+                                   std::span<const std::byte> command) {
   CrossingJournal& crossings = state_.timeline->crossings;
   const CrossingKey key = CrossingOf(step, (step.options & kTimelineSent) != 0);
   const std::int64_t missing = step.amount - crossings.AmountOf(key);
@@ -126,7 +131,7 @@ RejectReason MoneyRepairs::Correct(const TimelineRequest& step) {
   }
   const std::int64_t change = key.is_sent != 0 ? -missing : missing;
   const RejectReason reason =
-      crossings.IsForgotten(key) ? RejectReason::STALE_REPAIR : CheckBooking(step, change);
+      crossings.IsForgotten(key) ? RejectReason::STALE_REPAIR : AdmitBooking(step, command, change);
   if (reason == RejectReason::NONE) {
     if (key.symbol == 0) {
       EnsurePair(step);
@@ -159,13 +164,13 @@ RejectReason MoneyRepairs::Collect(const TimelineRequest& step, std::int64_t& ta
   return RejectReason::NONE;
 }
 
-RejectReason MoneyRepairs::Payout(const TimelineRequest& step) {
+RejectReason MoneyRepairs::Payout(const TimelineRequest& step, std::span<const std::byte> command) {
   TimelineTables& tables = *state_.timeline;
   if (tables.payouts.Find({step.number, step.account}) != nullptr) {
     return RejectReason::NONE;
   }
   const RejectReason reason = tables.payouts.HasRoom(tables.max_repairs)
-                                  ? CheckBooking(step, -step.amount)
+                                  ? AdmitBooking(step, command, -step.amount)
                                   : RejectReason::EXCHANGE_FULL;
   if (reason == RejectReason::NONE) {
     tables.payouts.Put({step.number, step.account}, step.amount);

@@ -4,7 +4,9 @@
 // later repairs of that account pay off first.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <span>
 
 #include "engine/book/slots.h"
 #include "engine/events/event_writer.h"
@@ -29,18 +31,21 @@ class MoneyRepairs {
         perpetuals_(perpetuals) {}
 
   // Executes END, AGREE, CORRECT, COLLECT or PAYOUT. COLLECT sets `result` to what it has taken.
-  // A step that returns a reason has changed nothing. Requires the timeline's tables.
-  [[gnu::cold]] RejectReason Execute(const TimelineRequest& step, std::int64_t& result);
+  // A step that returns a reason has changed nothing, unless it is proposed to a second operator.
+  // Requires the timeline's tables.
+  [[gnu::cold]] RejectReason Execute(const TimelineRequest& step,
+                                     std::span<const std::byte> command, std::int64_t& result);
 
  private:
   [[nodiscard]] RejectReason CheckPeer(const TimelineRequest& step) const;
-  [[nodiscard]] RejectReason CheckBooking(const TimelineRequest& step, std::int64_t change) const;
+  [[nodiscard]] RejectReason AdmitBooking(const TimelineRequest& step,
+                                          std::span<const std::byte> command, std::int64_t change);
   [[nodiscard]] std::int64_t ShortfallOf(const TimelineRequest& step) const;
   std::uint32_t EnsurePair(const TimelineRequest& step);
 
-  RejectReason Correct(const TimelineRequest& step);
+  RejectReason Correct(const TimelineRequest& step, std::span<const std::byte> command);
   RejectReason Collect(const TimelineRequest& step, std::int64_t& taken);
-  RejectReason Payout(const TimelineRequest& step);
+  RejectReason Payout(const TimelineRequest& step, std::span<const std::byte> command);
 
   void Book(const TimelineRequest& step, std::int64_t change);
   // Cancels orders and empties the futures wallet until `wanted` is free. Returns how much of it is.

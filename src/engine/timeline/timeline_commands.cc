@@ -68,7 +68,7 @@ RejectReason TimelineCommands::Step(std::span<const std::byte> command) {
   }
   RejectReason reason = RejectReason::NONE;
   std::int64_t result = 0;
-  reporter_.Unsolicited([&] { reason = Execute(*step, result); });
+  reporter_.Unsolicited([&] { reason = Execute(*step, command, result); });
   if (reason == RejectReason::NONE) {
     current_.outcome.cumulative_lots = result;
     WriteTimelineReport(reporter_.events(), TimelineOf(state_), result);
@@ -94,7 +94,8 @@ void TimelineCommands::StepEarly(std::span<const std::byte> command) {
   }
 }
 
-RejectReason TimelineCommands::Execute(const TimelineRequest& step, std::int64_t& result) {
+RejectReason TimelineCommands::Execute(const TimelineRequest& step,
+                                       std::span<const std::byte> command, std::int64_t& result) {
   using Kind = sbe::TimelineStepKind;
   const TimelineState before = TimelineOf(state_);
   const bool is_on_timeline = step.timeline == before.id;
@@ -131,7 +132,7 @@ RejectReason TimelineCommands::Execute(const TimelineRequest& step, std::int64_t
     case Kind::DISOWN:
       return migrations_.Disown(step.symbol, step.number, step.peer.view(), result);
     default:
-      return repairs_.Execute(step, result);
+      return repairs_.Execute(step, command, result);
   }
   return RejectReason::NONE;
 }

@@ -43,7 +43,8 @@ class TimelineCommands {
   void ForgetClosure(std::uint32_t symbol_id);
 
  private:
-  RejectReason Execute(const TimelineRequest& step, std::int64_t& result);
+  RejectReason Execute(const TimelineRequest& step, std::span<const std::byte> command,
+                       std::int64_t& result);
   void Begin(const TimelineRequest& step);
   void Run(const TimelineRequest& step);
   RejectReason Proceed(const TimelineRequest& step);

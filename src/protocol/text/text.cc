@@ -99,7 +99,8 @@ bool IsOrderList(const MessageText& message) {
 bool MayHaveStamp(const MessageText& message) {
   const std::uint16_t id = message.shape.template_id;
   return id == sbe::Deposit::sbeTemplateId() || id == sbe::Withdraw::sbeTemplateId() ||
-         id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId();
+         id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId() ||
+         id == sbe::TimelineStep::sbeTemplateId();
 }
 
 std::span<const TrailerField> TrailerFields(const MessageText& message) {

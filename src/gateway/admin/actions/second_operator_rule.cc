@@ -34,6 +34,8 @@ AssetId AssetMovedBy(std::span<const std::byte> command, bool is_admin) {
       return AssetId(Decode<sbe::CollectFunds>(command).asset());
     case sbe::CreditDeposit::sbeTemplateId():  // from an ADMIN, it is a manual credit too
       return is_admin ? AssetId(Decode<sbe::CreditDeposit>(command).asset()) : AssetId();
+    case sbe::TimelineStep::sbeTemplateId():
+      return AssetId(Decode<sbe::TimelineStep>(command).asset());
     default:
       return {};
   }
@@ -92,8 +94,13 @@ void SecondOperatorRule::Apply(AdminAction& action, const Identity& sender, cons
   }
   AdminCommand& command = action.steps.front().command;
   const bool is_admin = (sender.permissions & kPermissionAdmin) != 0;
-  const AssetInfo* const asset = reference.FindAsset(AssetMovedBy(command.bytes(), is_admin));
+  const AssetId id = AssetMovedBy(command.bytes(), is_admin);
+  const AssetInfo* const asset = reference.FindAsset(id);
   if (asset == nullptr) {
+    // This loop may not have heard yet of an asset that the engine knows.
+    if (!id.IsNone() && !thresholds.empty()) {
+      reader.Fail(ErrorKind::kInvalidParameter, "assetId");
+    }
     return;
   }
   // Without ADMIN, the command is a collection.
