@@ -13,6 +13,7 @@
 #include "auth_service/user_roles.h"
 #include "base/hex.h"
 #include "base/strings.h"
+#include "base/time_units.h"
 #include "net/address_list.h"
 
 namespace lockstep {
@@ -52,6 +53,19 @@ bool Widens(const ApiKey& before, const ApiKey& after) {
           (after.expires_ms == 0 || after.expires_ms > before.expires_ms)) ||
          (!before.addresses.empty() &&
           (after.addresses.empty() || !std::ranges::all_of(after.addresses, is_old)));
+}
+
+// A revoked key keeps its record, so that no restore can revive it. A user's share is therefore
+// enough to replace all keys at once, and refills by one key a day.
+bool TakeKeyShare(User& user, std::int64_t now_ms) {
+  constexpr std::int64_t kRefillMs = kNsPerDay / kNsPerMs;
+  constexpr std::int64_t kShare = 2 * KeyService::kMaxKeys;
+  const std::int64_t full_ms = std::max(user.key_share_full_ms, now_ms) + kRefillMs;
+  if (full_ms - now_ms > kShare * kRefillMs) {
+    return false;
+  }
+  user.key_share_full_ms = full_ms;
+  return true;
 }
 
 AuthError PasswordNeeded() { return MakeAuthError(AuthErrorKind::kPasswordNeeded); }
@@ -165,7 +179,7 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
     return Refuse(AuthErrorKind::kBadRequest,
                   "'publicKey' must be an Ed25519 public key as `openssl pkey -pubout` writes it.");
   }
-  transaction.MarkAsAddition();
+  TakeKeyShare(user, key.created_ms) ? transaction.MarkAsAddition() : transaction.MarkAsSurplus();
   user.keys.push_back(key.api_key);
   transaction.Write(UserRecordName(user.name), ToJson(user));
   WriteKeyRecord(transaction, key);

@@ -50,6 +50,7 @@ void RevokeKey(Vault::Transaction& transaction, User* user, ApiKey key) {
   transaction.MarkAsRevocation();
   key.is_revoked = true;
   key.hmac_values.clear();
+  key.addresses.clear();  // the record stays, so it must be small
   WriteKeyRecord(transaction, std::move(key));
 }
 

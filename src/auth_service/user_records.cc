@@ -57,6 +57,7 @@ std::string ToJson(const User& user) {
       json.Field("opened", session.opened_ms);
     });
     json.ListField("keys", user.keys);
+    json.Field("keyShareFull", user.key_share_full_ms);
   });
 }
 
@@ -95,6 +96,7 @@ User UserFromJson(std::string_view text) {
       parts.Take("opened", session.opened_ms);
     });
     fields.Take("keys", user.keys);
+    fields.Take("keyShareFull", user.key_share_full_ms);
   });
 }
 

@@ -57,6 +57,7 @@ struct User {
   std::vector<UserAccount> accounts = {};
   std::vector<UserSession> sessions = {};
   std::vector<std::string> keys = {};  // API keys that are not revoked
+  std::int64_t key_share_full_ms = 0;  // when the share of new keys has refilled
 };
 
 struct ApiKey {

@@ -191,7 +191,9 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
     return CommitResult::kRetry;
   }
   if (transaction.status().ok() && status.code() == StatusCode::kInvalidArgument) {
-    LogError("auth", "{}", status.message());
+    if (transaction.priority_ != RecordPriority::kSurplus) {
+      LogError("auth", "{}", status.message());
+    }
     return CommitResult::kFull;
   }
   RecordProblem(status);

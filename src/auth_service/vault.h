@@ -64,10 +64,11 @@ class Vault {
     void Log(std::string members) { lines_.push_back(std::move(members)); }
     // As Log, within kMaxRefusalsPerMinute. The line says how many were left out before it.
     void LogRefusal(std::string members);
-    // These decide how full the store may be (RecordPriority). A transaction that does both adds.
+    // These decide how full the store may be (RecordPriority). An addition outranks a revocation.
     void MarkAsAddition() { priority_ = RecordPriority::kAddition; }
+    void MarkAsSurplus() { priority_ = RecordPriority::kSurplus; }
     void MarkAsRevocation() {
-      if (priority_ != RecordPriority::kAddition) {
+      if (priority_ == RecordPriority::kChange) {
         priority_ = RecordPriority::kRevocation;
       }
     }
@@ -113,7 +114,10 @@ class Vault {
         case CommitResult::kRetry:
           break;
         case CommitResult::kFull:
-          return Refuse(AuthErrorKind::kConflict, "The user store is full.");
+          return Refuse(AuthErrorKind::kConflict,
+                        transaction.priority_ == RecordPriority::kSurplus
+                            ? "This user has created too many API keys. Try again tomorrow."
+                            : "The user store is full.");
         case CommitResult::kFailed:
           return Refuse(AuthErrorKind::kStoreFailed);
       }

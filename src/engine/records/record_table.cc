@@ -77,7 +77,7 @@ void RecordTable::AddPiece(std::span<const std::byte> command, std::int64_t now_
 }
 
 BatchOutcome RecordTable::Check(std::string_view batch, std::uint32_t capacity_mib) const {
-  if (batch.size() < 2 || static_cast<RecordPriority>(batch[0]) > RecordPriority::kRevocation) {
+  if (batch.size() < 2 || static_cast<RecordPriority>(batch[0]) > RecordPriority::kSurplus) {
     return BatchOutcome::kMalformed;
   }
   const auto priority = static_cast<RecordPriority>(batch[0]);
@@ -100,9 +100,11 @@ BatchOutcome RecordTable::Check(std::string_view batch, std::uint32_t capacity_m
     bytes -= exists ? CostOfRecord(write->name, known->second.value) : 0;
   }
   const std::uint64_t capacity = std::uint64_t{capacity_mib} << 20U;
+  const std::uint64_t limit = priority == RecordPriority::kSurplus    ? capacity / 2
+                              : priority == RecordPriority::kAddition ? capacity / 4 * 3
+                                                                      : capacity;
   const bool has_room =
-      bytes <= used_bytes_ || priority == RecordPriority::kRevocation ||
-      bytes <= (priority == RecordPriority::kAddition ? capacity / 4 * 3 : capacity);
+      bytes <= used_bytes_ || priority == RecordPriority::kRevocation || bytes <= limit;
   return has_room ? BatchOutcome::kCommitted : BatchOutcome::kFull;
 }
 

@@ -15,6 +15,7 @@ enum class RecordPriority : std::uint8_t {
   kChange,      // up to the capacity
   kAddition,    // three quarters of it, so that new users cannot stop logins
   kRevocation,  // beyond it: there are only as many revocations as earlier additions
+  kSurplus,     // half of it, so that a user beyond their share cannot stop registrations
 };
 
 enum class BatchOutcome : std::uint8_t { kUnknown, kCommitted, kConflict, kFull, kMalformed };
