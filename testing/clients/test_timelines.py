@@ -7,7 +7,7 @@ import subprocess
 import pytest
 from custody import NO_RATE_LIMITS, ConnectorProcess, api_at
 from exchange import LOCKSTEP, Exchange, wait_until
-from play_chain import RESERVE
+from play_chain import RESERVE, PlayChain
 from signed_api import Unavailable
 from test_custody import HOME, Operator, code_of, play_chain
 from test_promotion import Custody, page
@@ -122,6 +122,15 @@ def test_only_a_key_that_moves_money_is_a_witness(tmp_path):
             admin.call("POST", "/admin/v1/deposit", **deposit)
         wait_until(lambda: site.timeline()["cause"] == "WITNESS")
         assert not admin.call("POST", "/admin/v1/deposit", **deposit)["alreadyApplied"] and admin.point != FOREIGN_POINT
+
+
+def test_the_demos_connector_repeats_a_first_call_that_gets_503(tmp_path):
+    with Site(tmp_path) as site:
+        PlayChain(site.data / "play-chain.db").note_payment("earlier", 2, FOREIGN_POINT)
+        with subprocess.Popen([LOCKSTEP, "demo", "custody", "--http", site.address, "--data", site.data], stdout=subprocess.PIPE, text=True) as connector:
+            is_ready = any(line.startswith("ready") for line in connector.stdout)
+            connector.kill()
+        assert is_ready and site.timeline()["cause"] == "WITNESS"
 
 
 def test_the_connector_reveals_a_rollback_and_its_record_repairs_the_books(tmp_path, capfd):

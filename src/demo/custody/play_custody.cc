@@ -18,6 +18,7 @@ namespace lockstep {
 Status RunPlayCustody(const std::string& http_address, const std::string& directory,
                       const std::function<void()>& on_ready, const std::atomic<bool>& stop) {
   constexpr std::chrono::milliseconds kTick{100};
+  constexpr std::chrono::seconds kSetupLimit{60};
   constexpr unsigned kTicksPerRound = 10;
   constexpr unsigned kTicksPerPayment = 100;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(directory + "/dev-keys.json"));
@@ -27,8 +28,19 @@ Status RunPlayCustody(const std::string& http_address, const std::string& direct
   JsonApi admin(http_address, keys.admin);
   JsonApi customer(http_address, keys.taker);
   PlayConnector connector(admin, chain);
-  LOCKSTEP_RETURN_IF_ERROR(SetUpPlayNetwork(admin, customer, chain));
-  LOCKSTEP_RETURN_IF_ERROR(connector.RunRound());
+  // One slow sync is enough for a 503.
+  const auto insist = [&](const std::function<Status()>& step) {
+    const auto end = std::chrono::steady_clock::now() + kSetupLimit;
+    Status status = step();
+    while (status.code() == StatusCode::kUnavailable && !stop.load() &&
+           std::chrono::steady_clock::now() < end) {
+      std::this_thread::sleep_for(kTicksPerRound * kTick);
+      status = step();
+    }
+    return status;
+  };
+  LOCKSTEP_RETURN_IF_ERROR(insist([&] { return SetUpPlayNetwork(admin, customer, chain); }));
+  LOCKSTEP_RETURN_IF_ERROR(insist([&] { return connector.RunRound(); }));
   on_ready();
 
   const auto report = [](const Status& status) {
