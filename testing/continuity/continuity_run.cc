@@ -150,9 +150,10 @@ class ContinuityRun {
       }
       host->Kill();
     }
-    Host& leader = AnyOf(world_.clusters).host();
-    leader.Kill();
-    leader.Start();
+    ClusterSites& cluster = AnyOf(world_.clusters);
+    cluster.host().Kill();
+    cluster.state().is_failover = true;
+    cluster.host().Start();
   }
 
   void InjectFaults() {

@@ -302,7 +302,7 @@ class Leader final : public HttpHandler {
        .submit = [this](auto command) { return commands_.TryWrite(command); },
        .random = [] { return Sim().Entropy(); },
        .closes_markets = site_.closes_markets,
-       .started_ns = Sim().wall_ns(),
+       .started_ns = site_.is_failover ? 0 : Sim().wall_ns(),
        .witnesses = site_.waits_for_copy ? kTimelineWitnesses : kTimelineCoordinator,
        // A run may skip minutes, and its witnesses always return.
        .witness_wait_ns = kNsPerDay}};
