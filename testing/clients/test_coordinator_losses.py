@@ -105,9 +105,9 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
     assert venue.holds(7) == [65, 35]
 
 
-@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true\nwitness_wait_seconds = 3600"], indirect=True)
+@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true\nwitness_wait_seconds = 3600"], ids=["patient"], indirect=True)
 def test_a_guarded_start_gets_its_lost_freezes_before_it_trades(venue):
-    maker = venue.keys["maker"]["accountId"]
+    maker = send(venue.address("A"), venue.keys["maker"], "GET", "/api/v3/account").json()["uid"]
     venue.back_up("A0", "coordinator")
     wait_until(venue.trades)
     venue.run(f"account disable {maker}")
@@ -122,7 +122,7 @@ def test_a_guarded_start_gets_its_lost_freezes_before_it_trades(venue):
     assert venue.is_frozen(maker) and not any(traded)
 
 
-@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true\nwitness_wait_seconds = 1"], indirect=True)
+@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true\nwitness_wait_seconds = 1"], ids=["impatient"], indirect=True)
 def test_a_guarded_start_opens_without_a_dead_coordinator(venue):
     wait_until(venue.trades)
     venue.kill("coordinator")

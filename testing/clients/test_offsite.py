@@ -34,10 +34,10 @@ class OneMember:
         self.link = SiteLink([self.port, self.port + 10])
         self.store = Store(data / "store", data)
 
-    def open(self, has_standby=True, name_store=(), program=LOCKSTEP):
+    def open(self, has_standby=True, name_store=(), program=LOCKSTEP, sections=""):
         for name, port, member in (("node0", self.port, 0), ("standby", self.port + 10, "standby")):
             to_member, to_standby = (None, self.link.ports[1]) if member == 0 else (self.link.ports[0], None)
-            write_settings(self.data / f"{name}.toml", port, self.data / name, self.data / "keys", "", member, [addresses(self.port, peer_port=to_member)],
+            write_settings(self.data / f"{name}.toml", port, self.data / name, self.data / "keys", sections, member, [addresses(self.port, peer_port=to_member)],
                            f'offsite_store = "{self.store.location}"' if name in name_store else "",
                            addresses(self.port + 10, peer_port=to_standby) if has_standby else None)
         self.start_member(program)
@@ -187,6 +187,25 @@ def test_a_cluster_that_was_rolled_back_gets_no_confirmation(site):
     site.start_member()
     wait_until(lambda: site.credit().ok or site.metric("offsite_forked") == 1, TIMEOUT_S)
     assert site.metric("offsite_position") == 0 and is_held(site.credit())
+
+
+@slow
+@pytest.mark.parametrize("has_standby", [True, False])
+def test_a_guarded_start_opens_when_the_second_site_has_it(site, has_standby):
+    def trades():
+        return site.send("POST", "/api/v3/order", "maker", symbol="BTCUSDT", side="BUY", type="LIMIT_MAKER", quantity="0.01", price=1000).ok
+
+    site.open(has_standby, () if has_standby else ("node0",), sections="[timelines]\nguard_starts = true\nwitness_wait_seconds = 3600")
+    wait_until(trades)
+    site.kill("node0")
+    site.start_member()
+    wait_until(lambda: site.send("GET", "/admin/v1/timeline").json().get("awaitsSecondSite"))
+    assert not trades()
+    if has_standby:
+        site.start("standby")
+    else:
+        site.start_backup()
+    wait_until(trades, TIMEOUT_S)
 
 
 @slow

@@ -122,7 +122,7 @@ def test_above_the_threshold_a_credit_needs_two_people(strict):
 
 
 def test_above_the_threshold_a_repair_needs_two_people(strict, tmp_path):
-    rita, sam = strict.hire("rita", "ADMIN"), strict.hire("sam", "ADMIN")
+    rita, tina = strict.hire("rita", "ADMIN"), strict.hire("tina", "ADMIN")
 
     def send(key, method, path, **parameters):
         return strict.call(key, method, path, signedRoute=f"{method} {path}", **parameters).json()
@@ -130,14 +130,14 @@ def test_above_the_threshold_a_repair_needs_two_people(strict, tmp_path):
     usdt, = (row for row in send(rita, "GET", "/admin/v1/assets") if row["asset"] == "USDT")
     credit = {"step": "CORRECT", "peer": "B", "number": 1, "accountId": rita["accountId"], "assetId": usdt["assetId"], "units": 5000 * 10 ** usdt["scale"]}
     send(rita, "POST", "/admin/v1/timeline", step="HOLD")
-    assert [send(key, "POST", "/admin/v1/timeline", **credit).get("code") for key in (rita, rita, sam, rita)] == [-9022, -9022, None, None]
+    assert [send(key, "POST", "/admin/v1/timeline", **credit).get("code") for key in (rita, rita, tina, rita)] == [-9022, -9022, None, None]
 
     (tmp_path / "paid.csv").write_text("kind,id,account,asset,amount,txId\n" + "".join(f"withdrawal,{number},{rita['accountId']},USDT,2000,t{number}\n" for number in (901, 902)))
     reconcile = f"reconcile --apply --trust-file --custody {tmp_path}/paid.csv"
     for _ in range(2):
         assert "to approve 2 of the repairs" in strict.run(reconcile, rita, code=1)
     assert strict.usdt(rita) == 5000 and send(rita, "GET", "/admin/v1/timeline")["held"]
-    strict.run(reconcile, sam)
+    strict.run(reconcile, tina)
     assert strict.usdt(rita) == 1000 and not send(rita, "GET", "/admin/v1/timeline")["held"]
 
 

@@ -126,6 +126,7 @@ def test_only_a_key_that_moves_money_is_a_witness(tmp_path):
 
 def test_the_demos_connector_repeats_a_first_call_that_gets_503(tmp_path):
     with Site(tmp_path) as site:
+        play_chain(site.data / "play-chain.db", "init")
         PlayChain(site.data / "play-chain.db").note_payment("earlier", 2, FOREIGN_POINT)
         with subprocess.Popen([LOCKSTEP, "demo", "custody", "--http", site.address, "--data", site.data], stdout=subprocess.PIPE, text=True) as connector:
             is_ready = any(line.startswith("ready") for line in connector.stdout)
