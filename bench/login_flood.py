@@ -7,6 +7,7 @@ import contextlib
 import http.client
 import itertools
 import json
+import os
 import signal
 import statistics
 import subprocess
@@ -25,7 +26,8 @@ CLIENTS = 2  # enough to keep the service's password thread busy
 
 
 class SetUp:
-    def __init__(self, stack: contextlib.ExitStack, program: str, is_in_log: bool) -> None:
+    def __init__(self, stack: contextlib.ExitStack, program: str, is_in_log: bool, login_cores: set[int]) -> None:
+        self.login_cores = login_cores
         self.directory = directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-logins-")))
         self.port = free_ports(12)
         self.auth, node, secret = f"127.0.0.1:{self.port + 11}", f"127.0.0.1:{self.port}", directory / "feed.secret"
@@ -34,7 +36,8 @@ class SetUp:
         write_settings(directory / "node.toml", self.port, directory / "node", sections=f'[auth]\nservice = "{self.auth}"\nsecret = "{secret}"',
                        members=[addresses(self.port, peer_port=self.port + 10)])
         home = ["--home", f"127.0.0.1:{self.port + 10}"] if is_in_log else []
-        self.processes = [Process(directory / "auth.log", program, "auth", "--data", directory / "auth", *home, "serve", "--listen", self.auth,
+        self.processes = [Process(directory / "auth.log", "taskset", "-c", ",".join(map(str, login_cores)),
+                                  program, "auth", "--data", directory / "auth", *home, "serve", "--listen", self.auth,
                                   "--feed-secret", secret, "--trusted-proxies", "127.0.0.1"),
                           Process(directory / "node.log", program, "node", "--dev", "--config", directory / "node.toml")]
         stack.callback(remove_drivers, self.port)
@@ -53,6 +56,7 @@ class SetUp:
 
     def flood(self, stopped: threading.Event) -> int:
         """Every other login succeeds. Returns how many passwords were checked."""
+        os.sched_setaffinity(0, self.login_cores)
         checked = 0
         while not stopped.is_set():
             number = next(self.numbers)
@@ -78,11 +82,16 @@ def main() -> None:
     parser.add_argument("--rate", type=int, default=2_000, help="orders a second")
     parser.add_argument("--seconds", type=float, default=1, help="of each round")
     parser.add_argument("--rounds", type=int, default=6, help="of each case")
+    parser.add_argument("--own-core", action="store_true", help="keep the Auth service and its clients on one core, and the node and the trader on the others")
     options = parser.parse_args()
+    login_cores = cores = os.sched_getaffinity(0)
+    if options.own_core:
+        login_cores = {max(cores)}
+        os.sched_setaffinity(0, cores - login_cores)
     kinds = ({"other program": (options.program, False)} if options.program else {}) | {"SQLite": (LOCKSTEP, False), "log": (LOCKSTEP, True)}
     rounds: dict[tuple[str, bool], list[dict[str, float]]] = {case: [] for case in itertools.product(kinds, (False, True))}
     with contextlib.ExitStack() as stack:
-        setups = {name: SetUp(stack, *kind) for name, kind in kinds.items()}
+        setups = {name: SetUp(stack, *kind, login_cores) for name, kind in kinds.items()}
         for setup in setups.values():
             setup.measure(False, 5 * options.rate, 3)  # warms up the JVM
         for number in range(options.rounds):
