@@ -94,6 +94,8 @@ void MigrationDriver::Advance() {
 
 // Queries the source's state, then the target's.
 void MigrationDriver::Begin(const ListedMigration& migration, std::uint32_t symbol_id) {
+  // An earlier job may have read rows that it never delivered, so only the target knows the place.
+  progress_.erase(migration.symbol);
   const auto job = std::make_shared<Job>();
   job->migration = migration;
   job->symbol_id = symbol_id;
