@@ -94,8 +94,6 @@ void MigrationDriver::Advance() {
 
 // Queries the source's state, then the target's.
 void MigrationDriver::Begin(const ListedMigration& migration, std::uint32_t symbol_id) {
-  // An earlier job may have read rows that it never delivered, so only the target knows the place.
-  progress_.erase(migration.symbol);
   const auto job = std::make_shared<Job>();
   job->migration = migration;
   job->symbol_id = symbol_id;
@@ -141,24 +139,14 @@ void MigrationDriver::Decide(const JobPtr& job) {
   } else if (migration.is_aborted) {
     RunStep(job, migration.to, "IMPORT_BACK", [this, job] { End(job); });
   } else {
+    if (target.number == migration.number && target.role == kComing) {
+      job->copied = {.position = target.copied, .place = std::to_string(target.copied)};
+    }
     Copy(job);
   }
 }
 
 // ---- copying ----
-
-MigrationDriver::CopyProgress& MigrationDriver::ProgressOf(const JobPtr& job) {
-  CopyProgress& copied = progress_[job->migration.symbol];
-  if (copied.migration != job->migration.number) {
-    copied = CopyProgress();
-    copied.migration = job->migration.number;
-    if (job->target.role == kComing && job->target.number == job->migration.number) {
-      copied.position = job->target.copied;
-      copied.place = std::to_string(copied.position);
-    }
-  }
-  return copied;
-}
 
 bool MigrationDriver::IsAnotherCopierActive(const JobPtr& job) {
   const MigrationState& target = job->target;
@@ -211,7 +199,7 @@ void MigrationDriver::CopyRest(const JobPtr& job, const Next& next) {
         if (!job->has_definition && !rows.rows.empty()) {
           job->has_definition = true;
           job->position = rows.position;
-          job->rows.push_back(WithProgress(rows.rows.front(), ProgressOf(job).position, false));
+          job->rows.push_back(WithProgress(rows.rows.front(), job->copied.position, false));
           ++job->count;
           job->last.assign(rows.rows.begin() + 1, rows.rows.end());
           return;
@@ -224,7 +212,7 @@ void MigrationDriver::CopyRest(const JobPtr& job, const Next& next) {
 void MigrationDriver::CopyRequests(const JobPtr& job, std::uint64_t after, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", "REQUESTS").Add("after", after);
-  parameters.Add("since", static_cast<std::uint64_t>(ProgressOf(job).position));
+  parameters.Add("since", static_cast<std::uint64_t>(job->copied.position));
   // The analyzer loses track of the nested lambdas.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
   Read(job, std::move(parameters), [this, job, next](const MigrationRows& page) {
@@ -240,14 +228,14 @@ void MigrationDriver::CopyRequests(const JobPtr& job, std::uint64_t after, const
 void MigrationDriver::CopyHistory(const JobPtr& job, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", "HISTORY");
-  if (const std::string& place = ProgressOf(job).place; !place.empty()) {
+  if (const std::string& place = job->copied.place; !place.empty()) {
     parameters.Add("place", place);
   }
   Read(job, std::move(parameters), [this, job, next](const MigrationRows& page) {
     if (page.state.role != job->source.role) {
       return End(job);
     }
-    ProgressOf(job).place = page.place;
+    job->copied.place = page.place;
     job->rows.insert(job->rows.end(), page.rows.begin(), page.rows.end());
     job->count += page.rows.size();
     // Changes since the start of this round belong to the next round. Otherwise the copy would
@@ -263,7 +251,7 @@ void MigrationDriver::OnCopied(const JobPtr& job) {
   job->rows.insert(job->rows.end(), job->last.begin(), job->last.end());
   job->last.clear();
   Send(job, 0, [this, job] {
-    CopyProgress& copied = ProgressOf(job);
+    CopyProgress& copied = job->copied;
     copied.position = job->position;
     job->is_started = true;
     if (job->source.role == kFrozen) {
@@ -301,7 +289,7 @@ void MigrationDriver::CopyWhole(const JobPtr& job) {
   };
   ReadAll(job, "PARTS", 0, on_rows, [this, job, on_rows] {
     if (!job->rows.empty()) {
-      job->rows.front() = WithProgress(job->rows.front(), ProgressOf(job).position, true);
+      job->rows.front() = WithProgress(job->rows.front(), job->copied.position, true);
     }
     // Skip the definition and the filters.
     ReadAll(job, "REST", 2, on_rows, [this, job] { Send(job, 0, [this, job] { Open(job); }); });
@@ -330,6 +318,9 @@ void MigrationDriver::ReadAll(const JobPtr& job, std::string_view what, std::uin
 }
 
 void MigrationDriver::Send(const JobPtr& job, std::size_t max_left, const Next& next) {
+  if (job->has_ended) {
+    return;
+  }
   if (job->rows.size() <= max_left) {
     return next();
   }
@@ -408,6 +399,9 @@ void MigrationDriver::Fail(const JobPtr& job, const std::string& reason) {
 }
 
 void MigrationDriver::End(const JobPtr& job) {
+  if (std::exchange(job->has_ended, true)) {
+    return;
+  }
   in_progress_.erase(job->migration.symbol);
   stall_reasons_.erase(job->migration.symbol);
 }

@@ -39,9 +39,17 @@ class MigrationDriver {
   [[nodiscard]] std::string StallReason(const std::string& symbol) const;
 
  private:
+  // This runs ahead of the delivered rows, so it must not outlive a job that fails.
+  struct CopyProgress {
+    std::int64_t position = 0;  // everything up to this source log position is copied
+    std::string place;          // the history cursor
+    std::size_t count = 0;      // rows in the last round; 0: no round yet
+    int rounds = 0;
+  };
   struct Job {
     ListedMigration migration;
     std::uint32_t symbol_id = 0;
+    CopyProgress copied;
     MigrationState source;          // the state in the source's log
     MigrationState target;          // the state in the target's log
     std::vector<std::string> rows;  // to send to the target
@@ -51,17 +59,10 @@ class MigrationDriver {
     bool has_definition = false;    // the rows include the symbol definition
     bool is_started = false;        // the target has the symbol
     bool is_whole = false;          // all parts were copied while the symbol was frozen
+    bool has_ended = false;         // its other queries may still be in flight
   };
   using JobPtr = std::shared_ptr<Job>;
   using Next = std::function<void()>;
-  // A symbol's copy progress. If it is lost, the target's state has nearly the same information.
-  struct CopyProgress {
-    std::uint64_t migration = 0;  // the migration's number
-    std::int64_t position = 0;    // everything up to this source log position is copied
-    std::string place;            // the history cursor
-    std::size_t count = 0;        // rows in the last round; 0: no round yet
-    int rounds = 0;
-  };
   // The progress of another Coordinator that is copying the symbol.
   struct OtherCopier {
     std::uint32_t copier = 0;
@@ -82,7 +83,6 @@ class MigrationDriver {
   void Open(const JobPtr& job);
   // Copies all parts again, because the copy differs from the frozen symbol.
   void CopyWhole(const JobPtr& job);
-  CopyProgress& ProgressOf(const JobPtr& job);
   // Whether another Coordinator is copying the symbol and making progress.
   [[nodiscard]] bool IsAnotherCopierActive(const JobPtr& job);
 
@@ -107,9 +107,8 @@ class MigrationDriver {
   OperatorCalls& calls_;
   MapKeeper& keeper_;
   PartitionMap map_;
-  std::set<std::string> in_progress_;             // symbols
-  std::map<std::string, int> pauses_;             // by symbol: ticks left to wait
-  std::map<std::string, CopyProgress> progress_;  // by symbol
+  std::set<std::string> in_progress_;  // symbols
+  std::map<std::string, int> pauses_;  // by symbol: ticks left to wait
   std::map<std::string, OtherCopier> other_copiers_;
   std::map<std::string, std::string> stall_reasons_;  // by symbol: why it is stalled
   const std::uint32_t copier_;                        // identifies this process

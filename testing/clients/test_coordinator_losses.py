@@ -5,6 +5,8 @@ import re
 import shutil
 import subprocess
 import textwrap
+import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import requests
@@ -129,6 +131,26 @@ def test_a_guarded_start_opens_without_a_dead_coordinator(venue):
     venue.back_up("A0")
     wait_until(venue.trades)
     wait_until(lambda: "the Coordinator has not confirmed this start" in (venue.data / "A0.log").read_text())
+
+
+@pytest.mark.parametrize("venue", ["[timelines]\nclose_markets = true"], ids=["closing"], indirect=True)
+def test_a_migration_keeps_the_history_that_its_target_first_refuses(venue):
+    def orders(cluster):
+        return send(venue.address(cluster), venue.keys["maker"], "GET", "/api/v3/allOrders", symbol="BTCUSDT").json()
+
+    assert send(venue.address("A"), venue.keys["maker"], "POST", "/api/v3/order", **ORDER | {"timeInForce": "IOC"}).ok
+    before = orders("A")
+    venue.back_up("B0")
+    venue.restore("B0")
+    wait_until(lambda: (state := venue.ask("B", "GET", "timeline"))["timeline"] and not state["moneyWaits"])
+    with ThreadPoolExecutor() as pool:
+        move = pool.submit(venue.run, "symbol move BTCUSDT --to B")
+        wait_until(lambda: venue.ask("A", "GET", "moves", symbolId=1)["role"] == "LEAVING")
+        time.sleep(0.5)  # B refuses the rows while its markets are closed
+        assert not move.done()
+        venue.ask("B", "POST", "timeline", step="RESUME", timeline=venue.ask("B", "GET", "timeline")["timeline"])
+        move.result()
+    assert orders("B") == before != []
 
 
 def test_reconcile_names_a_market_that_the_map_lacks(venue):
