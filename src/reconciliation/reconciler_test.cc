@@ -251,6 +251,25 @@ TEST_F(ReconcilerTest, AStartWaitsForEachWitness) {
   EXPECT_THAT(A().Send(order), Not(HasSubstr("reject")));
 }
 
+TEST_F(ReconcilerTest, ANewMarketOpensWithTheOthers) {
+  const std::string order = "new account=1 symbol=2 buy limit price=1 qty=1 gtc";
+  for (const bool is_loss : {false, true}) {
+    Open();
+    A().Send("timeline_step run number=1 options=96");
+    if (is_loss) {
+      A().Restore(A().BackUp());
+    }
+    A().Send("create_symbol symbol=2 name=A2A1 base=2 quote_asset=1 trading");
+    EXPECT_THAT(A().Send(order), HasSubstr("market_closed"));
+    if (is_loss) {
+      Reconcile();
+    } else {
+      A().Send(fmt::format("timeline_step proceed options=96 lost_after={}", A().position()));
+    }
+    EXPECT_THAT(A().Send(order), Not(HasSubstr("reject")));
+  }
+}
+
 TEST_F(ReconcilerTest, AnOperatorsStatusOutlastsTheReconciliation) {
   Open();
   A().Restore(A().BackUp());

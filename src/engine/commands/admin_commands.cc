@@ -8,6 +8,7 @@
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"
 #include "engine/commands/second_operator.h"
+#include "engine/losses/timeline_tables.h"
 #include "lockstep_sbe/AccountTerm.h"
 #include "protocol/timeline/timeline.h"
 
@@ -70,7 +71,16 @@ RejectReason AdminCommands::CreateSymbol(std::span<const std::byte> command) {
   }
 
   Symbol& symbol = symbols[state_.AddSymbol(record)];
-  symbols.RaiseIds(symbol, TimelineOf(state_).id_floor);  // a lost tail may have had the symbol
+  const TimelineState timeline = TimelineOf(state_);
+  symbols.RaiseIds(symbol, timeline.id_floor);  // a lost tail may have had the symbol
+  // The market opens with the others, because the cluster may still lack a freeze.
+  if ((timeline.closed_markets != 0 || timeline.awaited_witnesses != 0) &&
+      symbol.IsOpenForOrders()) {
+    state_.timeline->closed_markets.Put({record.id}, record.status);
+    ++state_.timeline->current.closed_markets;
+    symbols.SetStatus(symbol, sbe::TradingStatus::CANCEL_ONLY);
+    PublishTimeline(state_);
+  }
   state_.SetLimits(symbol, limits);
   reporter_.PublishDefinition(symbol);
   if (symbol.IsInAuction()) {

@@ -210,11 +210,13 @@ void TimelineCommands::CloseMarkets() {
   for (const SymbolSlot slot : state_.symbols.by_id()) {
     CloseMarket(slot);
   }
+  if (TimelineState& timeline = state_.timeline->current; timeline.closed_markets != 0) {
+    timeline.awaited_witnesses = 0;  // no witness may reopen what a loss has closed
+  }
 }
 
 // A contract that does not trade has no liquidations.
 void TimelineCommands::CloseMarket(SymbolSlot slot) {
-  state_.timeline->current.awaited_witnesses = 0;  // no witness may reopen what a loss has closed
   const Symbol& symbol = state_.symbols[slot];
   const PendingUncross* const uncross =
       state_.HasPendingWork() ? state_.pending->auctions.Find({symbol.record.id}) : nullptr;
@@ -278,6 +280,7 @@ RejectReason TimelineCommands::Own(const TimelineRequest& step) {
     state_.symbols.RaiseIds(state_.symbols[slot],
                             static_cast<std::uint64_t>(state_.clock.now_ns / kNsPerUs));
     if (was_elsewhere) {
+      state_.timeline->current.awaited_witnesses = 0;
       CloseMarket(slot);
     }
   }
