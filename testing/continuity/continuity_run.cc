@@ -272,6 +272,7 @@ class ContinuityRun {
     SleepMs(Sim().Between(100, 500));
     std::ranges::for_each(world_.coordinators, &Host::Kill);
     world_.home().RollDiskBack(true);
+    world_.home().state().is_impatient = Sim().OneIn(2);
     checker_.OnLoss(world_.home(), true);
     world_.home().host().Start();
     AddCustomer();

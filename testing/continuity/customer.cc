@@ -32,8 +32,9 @@ Reply Customer::Counted(const std::string& event, Reply reply) {
 }
 
 void Customer::TryUnlessFrozen(const std::string& event, const std::function<Reply()>& request) {
-  // A site that has been replaced gets no more freezes.
+  // A site that has been replaced gets no more freezes, and one without witnesses may lack some.
   const bool is_frozen = world_.told.freezes.contains(account_) &&
+                         !world_.home().state().is_impatient &&
                          std::ranges::none_of(world_.clusters, &ClusterSites::old_site);
   if (Counted(event, request()).ok() && is_frozen) {
     world_.report.Require(!world_.told.freezes[account_].AnySurvives(),

@@ -305,7 +305,7 @@ class Leader final : public HttpHandler {
        .started_ns = site_.is_failover ? 0 : Sim().wall_ns(),
        .witnesses = site_.waits_for_copy ? kTimelineWitnesses : kTimelineCoordinator,
        // A run may skip minutes, and its witnesses always return.
-       .witness_wait_ns = kNsPerDay}};
+       .witness_wait_ns = site_.is_impatient ? 100 * kNsPerMs : kNsPerDay}};
 };
 
 }  // namespace

@@ -33,7 +33,8 @@ struct SiteState {
   bool waits_for_copy = true;
   bool closes_markets = true;
   bool is_waived = false;
-  bool is_failover = false;  // the next leader has been running as a follower
+  bool is_impatient = false;  // after a start, it gives up on silent witnesses
+  bool is_failover = false;   // the next leader has been running as a follower
   EntryLog log{};
   EntryLog copy{};  // at the second site: both the standby and the backup store
   LossNote loss{};
