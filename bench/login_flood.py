@@ -91,7 +91,7 @@ def main() -> None:
     kinds = ({"other program": (options.program, False)} if options.program else {}) | {"SQLite": (LOCKSTEP, False), "log": (LOCKSTEP, True)}
     rounds: dict[tuple[str, bool], list[dict[str, float]]] = {case: [] for case in itertools.product(kinds, (False, True))}
     with contextlib.ExitStack() as stack:
-        setups = {name: SetUp(stack, *kind, login_cores) for name, kind in kinds.items()}
+        setups = {name: SetUp(stack, program, is_in_log, login_cores) for name, (program, is_in_log) in kinds.items()}
         for setup in setups.values():
             setup.measure(False, 5 * options.rate, 3)  # warms up the JVM
         for number in range(options.rounds):
