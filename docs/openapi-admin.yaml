@@ -1972,7 +1972,7 @@ components:
     Timeline:
       type: object
       additionalProperties: false
-      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, awaitsCoordinator, awaitsSecondSite, closedMarkets, lastAction, rows, next]
+      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, awaitsCoordinator, awaitsSecondSite, closedMarkets, lastAction, keyAgeMs, rows, next]
       properties:
         rules: {type: integer}
         position: {type: integer}
@@ -1986,6 +1986,7 @@ components:
         awaitsSecondSite: {type: boolean}
         closedMarkets: {type: integer}
         lastAction: {type: integer, description: The last action of the Coordinator's queue that this log has}
+        keyAgeMs: {type: integer, description: The time since the leader's keys last agreed with the Auth service}
         next: {type: string, description: 0 on the last page}
         rows:
           type: array

@@ -114,6 +114,9 @@ class KeyStore {
   [[nodiscard]] virtual std::int64_t WithdrawalsHeldUntilNs(AccountId /*main_account*/) const {
     return 0;
   }
+  // The monotonic time at which these keys last agreed with the Auth service's store. Keys that
+  // have no feed always agree.
+  [[nodiscard]] virtual std::int64_t synced_ns() const { return INT64_MAX; }
 
   // Shared by all routes that accept these keys.
   [[nodiscard]] virtual SignedRoutes& signed_routes() const { return signed_routes_; }
@@ -157,6 +160,9 @@ class LayeredKeyStore final : public KeyStore {
   [[nodiscard]] std::int64_t WithdrawalsHeldUntilNs(AccountId main_account) const override {
     return std::max(first_.WithdrawalsHeldUntilNs(main_account),
                     second_.WithdrawalsHeldUntilNs(main_account));
+  }
+  [[nodiscard]] std::int64_t synced_ns() const override {
+    return std::min(first_.synced_ns(), second_.synced_ns());
   }
   [[nodiscard]] SignedRoutes& signed_routes() const override { return second_.signed_routes(); }
 

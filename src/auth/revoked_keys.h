@@ -53,6 +53,7 @@ class RevokedKeys final : public KeyStore {
   [[nodiscard]] std::int64_t WithdrawalsHeldUntilNs(AccountId main_account) const override {
     return keys_.WithdrawalsHeldUntilNs(main_account);
   }
+  [[nodiscard]] std::int64_t synced_ns() const override { return keys_.synced_ns(); }
 
   // Revokes a key immediately, and blocks until that is on disk. On an error the key is revoked,
   // but a restart would restore it. Also accepts session ids, and keys that this node does not know

@@ -14,6 +14,7 @@
 #include "net/http_request.h"
 #include "protocol/rules.h"
 #include "protocol/text/migration_state.h"
+#include "protocol/timeline/continuity_guards.h"
 #include "reconciliation/comparison.h"
 
 namespace lockstep {
@@ -45,7 +46,8 @@ std::vector<std::uint64_t> TransferNumbersOf(const ClusterFacts& facts) {
 
 }  // namespace
 
-ClusterWitness::ClusterWitness(IoThread& loop, OperatorCalls& calls) : loop_(loop), calls_(calls) {
+ClusterWitness::ClusterWitness(IoThread& loop, const Clock& clock, OperatorCalls& calls)
+    : loop_(loop), clock_(clock), calls_(calls) {
   loop_.Every(kWitnessInterval, [this] { CheckNextMigration(); });
 }
 
@@ -72,9 +74,11 @@ void ClusterWitness::Poll(const std::string& cluster) {
     latest_.erase(cluster);
     return;
   }
-  const auto on_response = [this, cluster, earlier = latest_](const HttpResult& response) {
+  const auto on_response = [this, cluster, earlier = latest_,
+                            sent_ns = clock_.MonotonicNs()](const HttpResult& response) {
     ClusterFacts facts{.name = cluster};
     if (response.status == kHttpOk && AddTimelinePage(response.body, facts).ok()) {
+      keys_.OnSynced(cluster, sent_ns - facts.key_age_ns);
       OnFacts(facts, earlier);
     } else {
       latest_.erase(cluster);
@@ -91,6 +95,10 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
   if (last == nullptr || last->state.id != facts.state.id || IsWaiting(*last) != IsWaiting(facts)) {
     ++era_;
   }
+  const bool awaits_confirmation = (facts.state.awaited_witnesses & kTimelineCoordinator) != 0;
+  if (!awaits_confirmation || last == nullptr || last->state.id != facts.state.id) {
+    keys_.Reset(facts.name);
+  }
   // If the peer waits, its own comparison covers this cluster. What it knew on an earlier timeline
   // may have been lost and reconciled during a slow poll.
   const bool has_lost = std::ranges::any_of(earlier, [&](const auto& peer) {
@@ -103,7 +111,7 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
     Compare();
   } else if (has_lost) {
     BeginTimeline(facts);
-  } else if ((facts.state.awaited_witnesses & kTimelineCoordinator) != 0) {
+  } else if (awaits_confirmation) {
     ConfirmStart(facts, earlier);
   }
 }
@@ -113,7 +121,9 @@ void ClusterWitness::ConfirmStart(const ClusterFacts& facts, const Latest& earli
     return earlier.contains(cluster) && latest_.contains(cluster) &&
            IsQueueAligned(*latest_.at(cluster), facts.name);
   };
-  if (std::ranges::all_of(clusters_, is_aligned)) {
+  const bool has_revocations = keys_.Advance(facts.name, clusters_, clock_.MonotonicNs()) ||
+                               !HasGuard(ContinuityGuard::kStartRevocations);
+  if (has_revocations && std::ranges::all_of(clusters_, is_aligned)) {
     RestParameters step;
     step.Add("step", "PROCEED").Add("confirmsStart", "true").Add("timeline", facts.state.id);
     SendStep(facts.name, step.Add("position", static_cast<std::uint64_t>(facts.position)),

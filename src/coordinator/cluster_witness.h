@@ -4,7 +4,8 @@
 // that lacks a transfer or migration that a peer knows begins a timeline. A cluster on a new timeline is
 // compared with all others: if nothing differs, its transfers go on; otherwise it is held, with
 // closed markets, until an operator reconciles it. A cluster that waits after a start may open once
-// it has every action that the queue or a peer knows. Any number of Coordinators may do this at once.
+// it has every action and revocation that the queue or a peer knows.
+// Any number of Coordinators may do this at once.
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
@@ -17,8 +18,10 @@
 #include <string>
 #include <vector>
 
+#include "base/clock.h"
 #include "client/rest/rest_request.h"
 #include "coordinator/action_queue.h"
+#include "coordinator/key_handover.h"
 #include "coordinator/operator_calls.h"
 #include "net/io_thread.h"
 #include "reconciliation/cluster_facts.h"
@@ -31,7 +34,7 @@ class ClusterWitness {
   // By cluster: the first page of its facts, unless the last poll failed.
   using Latest = std::map<std::string, std::shared_ptr<const ClusterFacts>>;
 
-  ClusterWitness(IoThread& loop, OperatorCalls& calls);
+  ClusterWitness(IoThread& loop, const Clock& clock, OperatorCalls& calls);
 
   void Follow(const PartitionMap& map);
   // Counts how often a cluster has begun a timeline or a wait, or has ended one.
@@ -67,6 +70,7 @@ class ClusterWitness {
   void SendStep(const std::string& cluster, const RestParameters& step, const std::string& news);
 
   IoThread& loop_;
+  const Clock& clock_;
   OperatorCalls& calls_;
   std::set<std::string> clusters_;
   std::set<std::string> polled_;  // the clusters with a poll in flight or scheduled
@@ -76,6 +80,7 @@ class ClusterWitness {
   bool is_checking_ = false;
   std::vector<ActionQueue::Due> queue_;
   Latest latest_;
+  KeyHandover keys_;
   std::uint64_t era_ = 0;
   std::vector<ClusterFacts> compared_;
   bool is_comparing_ = false;

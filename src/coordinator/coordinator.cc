@@ -89,7 +89,7 @@ class Coordinator::Impl final : public HttpHandler {
         report_calls_(
             deps.loop, client_, deps.clock, [this] { return state_; }, kReportLimits),
         operator_calls_(deps.clock, calls_, records_, deps.operator_key),
-        witness_(deps.loop, operator_calls_),
+        witness_(deps.loop, deps.clock, operator_calls_),
         transfers_(deps.loop, operator_calls_, witness_),
         migrations_(deps.loop, operator_calls_, keeper_),
         actions_({.clock = deps.clock,

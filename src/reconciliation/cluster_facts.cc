@@ -58,6 +58,9 @@ Status ReadTimelinePage(JsonReader& from, ClusterFacts& page) {
   TimelineState& state = page.state;
   from.Take("rules", page.rules);
   page.position = from.Number("position");
+  std::int64_t key_age_ms = 0;
+  from.Take("keyAgeMs", key_age_ms);
+  page.key_age_ns = std::clamp<std::int64_t>(key_age_ms, 0, INT64_MAX / kNsPerMs) * kNsPerMs;
   from.Take("timeline", state.id);
   state.cause = static_cast<TimelineCause>(
       std::ranges::find(kTimelineCauseNames, from.Text("cause")) - kTimelineCauseNames.begin());
@@ -104,6 +107,7 @@ std::string ToJson(const ClusterFacts& page) {
     json.Field("awaitsSecondSite", (page.state.awaited_witnesses & kTimelineSecondSite) != 0);
     json.Field("closedMarkets", page.state.closed_markets);
     json.Field("lastAction", page.state.last_action);
+    json.Field("keyAgeMs", (page.key_age_ns + kNsPerMs - 1) / kNsPerMs);
     json.ObjectsField("rows", page.rows,
                       [&](const TimelineFact& fact) { WriteFactMembers(json, fact); });
     json.Field("next", std::to_string(page.next));
@@ -116,6 +120,7 @@ Status AddTimelinePage(std::string_view json, ClusterFacts& facts) {
   if (facts.next == 0) {
     facts.rules = page.rules;
     facts.position = page.position;
+    facts.key_age_ns = page.key_age_ns;
     facts.state = page.state;
   } else if (page.state.id != facts.state.id || page.position < facts.position) {
     return {StatusCode::kUnavailable, "the cluster has gone back while it was being read"};

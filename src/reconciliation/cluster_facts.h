@@ -30,7 +30,8 @@ struct ClusterFacts {
   std::string name{};
   std::uint32_t rules = 0;
   std::int64_t position = 0;
-  TimelineState state{};  // only the fields of a TimelineReport
+  std::int64_t key_age_ns = 0;  // since the leader's keys last agreed with the Auth service
+  TimelineState state{};        // only the fields of a TimelineReport
   std::vector<TimelineFact> rows{};
   std::uint64_t next = 0;  // the parameter `after` of the next page; 0: there is none
 };

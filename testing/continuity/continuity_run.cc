@@ -169,7 +169,11 @@ class ContinuityRun {
         const std::vector<Host*> hosts = world_.Hosts();
         Disturb(*AnyOf(hosts));
       }
-      focus_ == Focus::kNoWitness ? RollBackUnseen() : LoseEntries(cluster);
+      if (focus_ != Focus::kNoWitness) {
+        LoseEntries(cluster);
+      } else {
+        Sim().OneIn(4) ? RollBackRevocation() : RollBackUnseen();
+      }
       focus_ = Focus::kNone;
       SleepMs(Sim().Between(100, 1'000));
       RepairCarelessly(cluster);
@@ -255,6 +259,7 @@ class ContinuityRun {
       std::ranges::for_each(world_.auth_services, &Host::Kill);
     }
     cluster.RollDiskBack(Sim().OneIn(2));
+    cluster.state().is_impatient |= focus_ == Focus::kSilence && Sim().OneIn(2);
   }
 
   // The home cluster goes back a moment, with the Coordinators' store, and serves customers for a
@@ -278,6 +283,36 @@ class ContinuityRun {
     AddCustomer();
     SleepMs(Sim().Between(500, 1'500));
     std::ranges::for_each(world_.Hosts(), &Host::Start);
+  }
+
+  // The home cluster goes back with both services, and a thief tries a key that only a peer knows to
+  // be revoked.
+  void RollBackRevocation() {
+    world_.report.Count("silent rollback");
+    world_.went_behind_offsite = true;
+    world_.connector.Kill();
+    world_.home().SnapshotDisk();
+    Customer(customers_.front()).RevokeKey();
+    std::ranges::for_each(world_.coordinators, &Host::Kill);
+    std::ranges::for_each(world_.auth_services, &Host::Kill);
+    world_.home().RollDiskBack(true);
+    checker_.OnLoss(world_.home(), true);
+    world_.home().host().Start();
+    std::ranges::for_each(world_.coordinators, &Host::Start);
+    const auto revocations = world_.told.revocations;
+    const std::int64_t late_round = Sim().Between(0, 8);
+    for (std::int64_t round = 0; round < late_round + 16; ++round) {
+      if (round == late_round) {
+        std::ranges::for_each(world_.auth_services, &Host::Start);
+      }
+      SleepMs(200);
+      for (const auto& [key, knowers] : revocations) {
+        world_.report.Require(
+            !knowers.AnySurvives() || !PlaceOrder("a1", key, "AAAUSDT", true, 10).ok(),
+            "2: a revoked key trades");
+      }
+    }
+    world_.connector.Start();
   }
 
   // Only the backup stores, the secrets and the play chain survive.

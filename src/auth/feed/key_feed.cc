@@ -56,8 +56,8 @@ KeyFeed::KeyFeed(Options options, MasterKey key, std::unique_ptr<KeySource> sour
       key_(std::move(key)),
       source_(std::move(source)),
       clock_(clock),
-      known_(options_.request_reservation),
-      fresh_ns_(clock.MonotonicNs()) {
+      known_(options_.request_reservation) {
+  known_.SetSynced(clock.MonotonicNs());
   LoadCopy();
   thread_ = std::thread([this] { Run(); });
 }
@@ -75,7 +75,7 @@ void KeyFeed::Log(LogLevel level, const std::string& text) const {
 KeyFeed::Summary KeyFeed::GetSummary() const {
   return {.keys = known_.key_count(),
           .version = version_.load(),
-          .age_ns = clock_.MonotonicNs() - fresh_ns_.load(),
+          .age_ns = clock_.MonotonicNs() - known_.synced_ns(),
           .gone_back_ns = gone_back_ns_.load()};
 }
 
@@ -126,7 +126,7 @@ void KeyFeed::LoadCopy() {
   version_ = position_.version;
   // If the clock was set back, the age would be negative: treat it as 0.
   const std::int64_t age_ns = std::max<std::int64_t>(clock_.WallNs() - contact_wall_ns, 0);
-  fresh_ns_ = clock_.MonotonicNs() - age_ns;
+  known_.SetSynced(clock_.MonotonicNs() - age_ns);
   known_.Expire(clock_.WallNs());
   Log(LogLevel::kInfo, "loaded " + std::to_string(known_.key_count()) +
                            " from the copy on disk, which is " + Seconds(age_ns) + " old");
@@ -280,7 +280,7 @@ void KeyFeed::AdvancePosition(const FeedHead& head, std::int64_t requested_ns) {
   if (head.more) {
     return;
   }
-  fresh_ns_ = requested_ns;
+  known_.SetSynced(requested_ns);
   known_.SetStale(false);
   if (std::exchange(alarmed_, false)) {
     Log(LogLevel::kInfo, "the Auth service is responding again");
@@ -295,7 +295,7 @@ void KeyFeed::OnFailure(const Status& status) {
 }
 
 void KeyFeed::CheckAge(const std::string& reason) {
-  const std::int64_t age_ns = clock_.MonotonicNs() - fresh_ns_.load();
+  const std::int64_t age_ns = clock_.MonotonicNs() - known_.synced_ns();
   if (age_ns > options_.max_age_ns && position_.version != 0 && !known_.is_stale()) {
     known_.SetStale(true);
     alarmed_ = true;

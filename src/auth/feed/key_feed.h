@@ -124,8 +124,6 @@ class KeyFeed {
   std::unique_ptr<Resync> resync_;
   bool alarmed_ = false;
 
-  // The monotonic time at which the table was last known to be in sync.
-  std::atomic<std::int64_t> fresh_ns_;
   std::atomic<std::uint64_t> version_{0};
   std::atomic<std::int64_t> gone_back_ns_{0};
 

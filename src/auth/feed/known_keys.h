@@ -48,9 +48,11 @@ class KnownKeys final : public KeyStore {
   [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override;
   [[nodiscard]] bool Reserve(AccountId account) const override;
   [[nodiscard]] std::int64_t WithdrawalsHeldUntilNs(AccountId main_account) const override;
+  [[nodiscard]] std::int64_t synced_ns() const override { return synced_ns_.load(); }
   [[nodiscard]] std::size_t key_count() const { return keys_.size(); }
   [[nodiscard]] std::uint64_t last_account() const { return last_account_.load(); }
 
+  void SetSynced(std::int64_t monotonic_ns) { synced_ns_ = monotonic_ns; }
   // Stale keys have only StalePermissionsOf their permissions, and no token is accepted.
   void SetStale(bool is_now_stale);
   [[nodiscard]] bool is_stale() const { return stale_changes_.load() % 2 != 0; }
@@ -69,6 +71,7 @@ class KnownKeys final : public KeyStore {
   [[nodiscard]] bool Contradicts(const KeyRecord& token) const;
 
   const std::function<void(AccountId)> request_reservation_;
+  std::atomic<std::int64_t> synced_ns_{0};
   std::atomic<std::uint64_t> stale_changes_{0};
   // The service issues consecutive ids, so two numbers describe all accounts.
   std::atomic<std::uint64_t> first_account_{UINT64_MAX};

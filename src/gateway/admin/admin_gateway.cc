@@ -100,8 +100,7 @@ class AdminGateway::Impl final : public HttpHandler {
                                                          .router = router_}),
         queries_(SessionId(deps.shared.first_session + 1), deps.shared.ingress, deps.shared.egress,
                  counters_),
-        reads_(reference_, queries_, deps.audit, deps.history, trading_,
-               static_cast<std::uint64_t>(deps.clock.WallNs())),
+        reads_(reference_, queries_, deps, trading_),
         money_reads_(deps, queries_),
         offsite_(router_.cluster(), deps.clock, trading_),
         ages_(queries_, deps.clock) {

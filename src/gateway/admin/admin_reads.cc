@@ -35,7 +35,8 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
     case AdminEndpointId::kTransfers:
       return Transfers(call, reader);
     case AdminEndpointId::kTimeline:
-      return ShowTimeline(call, reader, queries_);
+      return ShowTimeline(call, reader, queries_,
+                          std::max<std::int64_t>(clock_.MonotonicNs() - keys_.synced_ns(), 0));
     case AdminEndpointId::kMigrations:
       return Migrations(call, reader);
     default:

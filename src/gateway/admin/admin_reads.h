@@ -5,8 +5,9 @@
 
 #include <cstdint>
 #include <string_view>
-#include <utility>
 
+#include "auth/key_store.h"
+#include "base/clock.h"
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/admin_audit.h"
 #include "gateway/admin/admin_gateway.h"
@@ -20,15 +21,17 @@ namespace lockstep {
 
 class AdminReads {
  public:
-  // `process` must be unique among the cluster's processes.
-  AdminReads(const ReferenceData& reference, EngineQueries& queries, AuditLog& audit,
-             AdminGateway::HistoryReader history, IoThread& loop, std::uint64_t process)
+  // The arguments, and what `deps` refers to, must outlive this object.
+  AdminReads(const ReferenceData& reference, EngineQueries& queries,
+             const AdminGateway::Dependencies& deps, IoThread& loop)
       : reference_(reference),
         queries_(queries),
-        audit_(audit),
-        history_(std::move(history)),
+        keys_(deps.keys),
+        clock_(deps.clock),
+        audit_(deps.audit),
+        history_(deps.history),
         loop_(loop),
-        process_(process) {}
+        process_(static_cast<std::uint64_t>(deps.clock.WallNs())) {}
 
   // Responds to `call`, now or later. Requires a read-only endpoint.
   void Handle(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader);
@@ -45,10 +48,12 @@ class AdminReads {
 
   const ReferenceData& reference_;
   EngineQueries& queries_;
+  const KeyStore& keys_;
+  const Clock& clock_;
   AuditLog& audit_;
   const AdminGateway::HistoryReader history_;
   IoThread& loop_;
-  const std::uint64_t process_;
+  const std::uint64_t process_;  // unique among the cluster's processes
 };
 
 }  // namespace lockstep

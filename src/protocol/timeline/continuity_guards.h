@@ -28,9 +28,10 @@ enum class ContinuityGuard : std::uint8_t {
   kTimelineMarkets,  // closes the markets
 
   // What the first run after a start does, because the disks may have gone back.
-  kStartIds,        // moves ids beyond any that may be lost
-  kStartAddresses,  // retires unused addresses
-  kStartWitnesses,  // keeps markets and money closed until the witnesses have compared the log
+  kStartIds,          // moves ids beyond any that may be lost
+  kStartAddresses,    // retires unused addresses
+  kStartWitnesses,    // keeps markets and money closed until the witnesses have compared the log
+  kStartRevocations,  // and until the peers have handed over their revocations
 
   // Witnesses of a silent rollback.
   kPointCheck,    // a cluster that lacks the caller's point executes nothing

@@ -72,9 +72,10 @@ void AddReceiptsAndRespond(const std::shared_ptr<TimelineLookup>& lookup, Engine
 
 }  // namespace
 
-void ShowTimeline(const ApiCall& call, ParameterReader& reader, EngineQueries& queries) {
-  const auto lookup =
-      std::make_shared<TimelineLookup>(TimelineLookup{call, {}, {.rules = reader.rules()}});
+void ShowTimeline(const ApiCall& call, ParameterReader& reader, EngineQueries& queries,
+                  std::int64_t key_age_ns) {
+  const auto lookup = std::make_shared<TimelineLookup>(
+      TimelineLookup{call, {}, {.rules = reader.rules(), .key_age_ns = key_age_ns}});
   const auto after = static_cast<std::uint64_t>(reader.Integer("after").value_or(0));
   ReadPaymentIds(reader, "withdrawals", *lookup);
   ReadPaymentIds(reader, "deposits", *lookup);

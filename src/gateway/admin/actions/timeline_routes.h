@@ -3,6 +3,8 @@
 // Threads: the trading loop.
 #pragma once
 
+#include <cstdint>
+
 #include "gateway/admin/actions/admin_action.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/engine_queries.h"
@@ -11,7 +13,8 @@
 namespace lockstep {
 
 // Responds with a page of the cluster's facts, or with receipts. `queries` must outlive the response.
-void ShowTimeline(const ApiCall& call, ParameterReader& reader, EngineQueries& queries);
+void ShowTimeline(const ApiCall& call, ParameterReader& reader, EngineQueries& queries,
+                  std::int64_t key_age_ns);
 
 [[nodiscard]] AdminAction MakeTimelineStep(const ActionRequest& request, ParameterReader& reader);
 
