@@ -95,6 +95,12 @@ void CheckBooks(World& world, const OperatorDesk& desk) {
     if (!books) {
       return world.report.Require(false, "4: the audit fails: " + books.error().message());
     }
+    // An edge may still fund an order for which its customer has stopped waiting.
+    if (world.report.violation.empty() && std::ranges::any_of(books->facts, [](const auto& fact) {
+          return fact.kind == sbe::TimelineRowKind::OPEN;
+        })) {
+      return CheckBooks(world, desk);
+    }
     for (const auto& line : books->lines) {
       add(line.account, line.asset, line.account == 0 ? 0 : line.amount);
     }
