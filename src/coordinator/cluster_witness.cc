@@ -99,12 +99,18 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
   if (!awaits_confirmation || last == nullptr || last->state.id != facts.state.id) {
     keys_.Reset(facts.name);
   }
-  // If the peer waits, its own comparison covers this cluster. What it knew on an earlier timeline
-  // may have been lost and reconciled during a slow poll.
+  Latest& at_wait = latest_at_wait_[facts.name];
+  if (IsWaiting(facts)) {
+    at_wait = latest_;
+  }
+  // If the peer waits, its own comparison covers this cluster. What it knew on an earlier timeline,
+  // or while this cluster waited, may have been lost and reconciled during a slow poll.
   const bool has_lost = std::ranges::any_of(earlier, [&](const auto& peer) {
     const auto now = latest_.find(peer.first);
     return peer.first != facts.name && !IsWaiting(*peer.second) && now != latest_.end() &&
-           now->second->state.id == peer.second->state.id && HasLostTransfers(facts, *peer.second);
+           now->second->state.id == peer.second->state.id &&
+           (IsWaiting(facts) || peer.second != at_wait[peer.first]) &&
+           HasLostTransfers(facts, *peer.second);
   });
   calls_.AllowRelay(facts.name, facts.state.id, !has_lost && !IsWaiting(facts));
   if (AwaitsComparison(facts)) {

@@ -80,6 +80,7 @@ class ClusterWitness {
   bool is_checking_ = false;
   std::vector<ActionQueue::Due> queue_;
   Latest latest_;
+  std::map<std::string, Latest> latest_at_wait_;  // by cluster: latest_ when it last waited
   KeyHandover keys_;
   std::uint64_t era_ = 0;
   std::vector<ClusterFacts> compared_;

@@ -67,6 +67,11 @@ TEST(Continuity, RandomRuns) {
   }
 }
 
+// A Coordinator's poll of a lost site hangs while the operator reconciles.
+TEST(Continuity, FactsOfALostSiteCloseNoReconciledMarket) {
+  EXPECT_EQ(RunSeed(9705).violation, "");
+}
+
 TEST(Continuity, ASeedRepeatsItsRun) {
   const RunReport first = RunSeed(3);
   EXPECT_NE(RunSeed(4).duration_ns, first.duration_ns);
