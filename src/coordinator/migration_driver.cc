@@ -195,7 +195,7 @@ void MigrationDriver::Copy(const JobPtr& job) {
 void MigrationDriver::CopyRest(const JobPtr& job, const Next& next) {
   ReadAll(
       job, "REST", 0,
-      [this, job](const MigrationRows& rows) {
+      [job](const MigrationRows& rows) {
         if (!job->has_definition && !rows.rows.empty()) {
           job->has_definition = true;
           job->position = rows.position;
