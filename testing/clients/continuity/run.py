@@ -35,7 +35,8 @@ class Run:
                          self.workload.finish, self._settle):
                 print(f"{time.monotonic():.3f} {step.__qualname__}")
                 step()
-            assert not [host.process.tail() for host in self.installation.hosts if host.has_exited()]
+            for host in self.installation.hosts:
+                assert not host.has_exited(), f"{host.disk.name} has exited with {host.process.running.returncode}: {host.process.tail()}"
             return self._outcome()
         finally:
             self.workload.stop()
