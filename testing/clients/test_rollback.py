@@ -79,12 +79,14 @@ def timeline(cluster):
 
 
 def test_only_a_majority_in_doubt_begins_a_timeline(cluster):
-    def restart_from_copies(copied):
+    def restart_from_copies(copied, note=""):
         for member in MEMBERS:
             cluster.kill(member)
         for member in MEMBERS:
             if member in copied:
                 (cluster.data / f"node{member}/original").write_text("1 2.000000003\n")
+            if note:
+                (cluster.data / f"node{member}/loss-note").write_text(note)
             cluster.start(member)
         wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
 
@@ -101,6 +103,7 @@ def test_only_a_majority_in_doubt_begins_a_timeline(cluster):
     shutil.rmtree(cluster.data / "node0")
     restart_from_copies([])
     assert timeline(cluster)["cause"] == "LOST_DISKS"
-    restart_from_copies(MEMBERS)
+    # A node that dies just after a timeline has begun still has its note.
+    restart_from_copies(MEMBERS, f"LOST_DISKS {timeline(cluster)['lostAfter']}\n")
     assert timeline(cluster)["cause"] == "COPIED_DATA"
     wait_until(lambda: not list(cluster.data.glob("node?/loss-note")), TIMEOUT_S)

@@ -22,6 +22,11 @@ std::uint8_t WitnessesOf(const ExchangeConfig& config) {
          (config.standby || !config.offsite_store.empty() ? kTimelineSecondSite : 0);
 }
 
+bool IsOperatorsAct(TimelineCause cause) {
+  using enum TimelineCause;
+  return cause == kPromotion || cause == kRestore || cause == kRecovery || cause == kNewLog;
+}
+
 std::uint64_t RandomTimelineBits() {
   std::random_device random;
   return std::uint64_t{random()} << 32U | random();
@@ -64,7 +69,8 @@ Status NodeTimeline::NoteLoss(LossNote loss) {
     if (earlier->position >= loss.position) {
       return Status::Ok();
     }
-    loss.cause = earlier->cause;
+    // The note may have outlived its timeline, which shows only after the replay.
+    loss.cause = IsOperatorsAct(earlier->cause) ? earlier->cause : loss.cause;
   }
   LOCKSTEP_RETURN_IF_ERROR(WriteLossNote(directory_, loss));
   has_file_ = true;

@@ -31,7 +31,7 @@ class NodeTimeline {
 
   // Reads the note of a seed or an earlier run. kCorruption, kIoError.
   [[nodiscard]] Status Open();
-  // Returns once the note is durable. An open note keeps its cause. kIoError.
+  // Returns once the note is durable. An open note of an operator's act keeps its cause. kIoError.
   [[nodiscard]] Status NoteLoss(LossNote loss);
   // Call a few times a second.
   void Watch();
