@@ -1467,6 +1467,10 @@ paths:
         - name: resumeWithdrawals
           in: query
           schema: {type: boolean}
+        - name: confirmsKeys
+          in: query
+          description: With PROCEED and the `position` that was read, ends a start's hold on API keys
+          schema: {type: boolean}
         - name: confirmsStart
           in: query
           description: With PROCEED and the `position` that was read, ends a start's wait for the Coordinator
@@ -1972,7 +1976,7 @@ components:
     Timeline:
       type: object
       additionalProperties: false
-      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, awaitsCoordinator, awaitsSecondSite, closedMarkets, lastAction, keyAgeMs, rows, next]
+      required: [rules, position, timeline, cause, lostAfter, time, moneyWaits, held, awaitsCoordinator, awaitsRevocations, awaitsSecondSite, closedMarkets, lastAction, keyAgeMs, rows, next]
       properties:
         rules: {type: integer}
         position: {type: integer}
@@ -1983,6 +1987,7 @@ components:
         moneyWaits: {type: boolean}
         held: {type: boolean}
         awaitsCoordinator: {type: boolean, description: Markets and money wait until it has confirmed a start}
+        awaitsRevocations: {type: boolean, description: Nodes that have started refuse the keys of the Auth service}
         awaitsSecondSite: {type: boolean}
         closedMarkets: {type: integer}
         lastAction: {type: integer, description: The last action of the Coordinator's queue that this log has}

@@ -79,6 +79,8 @@ struct TokenBearer {
   std::shared_ptr<const KeyRecord> record;
 };
 
+class KeyHold;
+
 class KeyStore {
  public:
   virtual ~KeyStore() = default;
@@ -117,6 +119,8 @@ class KeyStore {
   // The monotonic time at which these keys last agreed with the Auth service's store. Keys that
   // have no feed always agree.
   [[nodiscard]] virtual std::int64_t synced_ns() const { return INT64_MAX; }
+  // Null if no key can be on hold.
+  [[nodiscard]] virtual const KeyHold* hold() const { return nullptr; }
 
   // Shared by all routes that accept these keys.
   [[nodiscard]] virtual SignedRoutes& signed_routes() const { return signed_routes_; }
@@ -126,10 +130,11 @@ class KeyStore {
 };
 
 // Falls back to the second store for keys that the first does not know.
-// Lifetime: both stores outlive this object.
+// Lifetime: both stores and the hold outlive this object.
 class LayeredKeyStore final : public KeyStore {
  public:
-  LayeredKeyStore(const KeyStore& first, const KeyStore& second) : first_(first), second_(second) {}
+  LayeredKeyStore(const KeyStore& first, const KeyStore& second, const KeyHold* hold = nullptr)
+      : first_(first), second_(second), hold_(hold != nullptr ? hold : second.hold()) {}
 
   [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const override {
     auto found = first_.Find(api_key);
@@ -164,11 +169,13 @@ class LayeredKeyStore final : public KeyStore {
   [[nodiscard]] std::int64_t synced_ns() const override {
     return std::min(first_.synced_ns(), second_.synced_ns());
   }
+  [[nodiscard]] const KeyHold* hold() const override { return hold_; }
   [[nodiscard]] SignedRoutes& signed_routes() const override { return second_.signed_routes(); }
 
  private:
   const KeyStore& first_;
   const KeyStore& second_;
+  const KeyHold* const hold_;
 };
 
 }  // namespace lockstep

@@ -54,6 +54,7 @@ class RevokedKeys final : public KeyStore {
     return keys_.WithdrawalsHeldUntilNs(main_account);
   }
   [[nodiscard]] std::int64_t synced_ns() const override { return keys_.synced_ns(); }
+  [[nodiscard]] const KeyHold* hold() const override { return keys_.hold(); }
 
   // Revokes a key immediately, and blocks until that is on disk. On an error the key is revoked,
   // but a restart would restore it. Also accepts session ids, and keys that this node does not know

@@ -14,7 +14,6 @@
 #include "net/http_request.h"
 #include "protocol/rules.h"
 #include "protocol/text/migration_state.h"
-#include "protocol/timeline/continuity_guards.h"
 #include "reconciliation/comparison.h"
 
 namespace lockstep {
@@ -60,6 +59,13 @@ void ClusterWitness::Follow(const PartitionMap& map) {
       Poll(cluster.name);
     }
   }
+  CheckOwnKeys();
+}
+
+void ClusterWitness::CheckOwnKeys() {
+  if (std::ranges::includes(with_keys_, clusters_)) {
+    may_lack_revocations_ = false;
+  }
 }
 
 void ClusterWitness::OnConflict(const std::string& cluster, std::uint64_t era) {
@@ -83,6 +89,12 @@ void ClusterWitness::Poll(const std::string& cluster) {
     } else {
       latest_.erase(cluster);
     }
+    if (facts.state.AwaitsRevocations()) {
+      with_keys_.erase(cluster);
+    } else {
+      with_keys_.insert(cluster);
+    }
+    CheckOwnKeys();
     const bool is_rejected = response.status / 100 == 4;
     loop_.After(is_rejected ? kPauseAfterRejection : kWitnessInterval,
                 [this, cluster] { Poll(cluster); });
@@ -96,8 +108,11 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
     ++era_;
   }
   const bool awaits_confirmation = (facts.state.awaited_witnesses & kTimelineCoordinator) != 0;
-  if (!awaits_confirmation || last == nullptr || last->state.id != facts.state.id) {
+  if (!facts.state.AwaitsRevocations() || last == nullptr || last->state.id != facts.state.id) {
     keys_.Reset(facts.name);
+  }
+  if (facts.state.AwaitsRevocations()) {
+    ConfirmKeys(facts);
   }
   Latest& at_wait = latest_at_wait_[facts.name];
   if (IsWaiting(facts)) {
@@ -122,14 +137,22 @@ void ClusterWitness::OnFacts(const ClusterFacts& facts, const Latest& earlier) {
   }
 }
 
+void ClusterWitness::ConfirmKeys(const ClusterFacts& facts) {
+  if (keys_.Advance(facts.name, clusters_, clock_.MonotonicNs())) {
+    RestParameters step;
+    step.Add("step", "PROCEED").Add("confirmsKeys", "true").Add("timeline", facts.state.id);
+    SendStep(facts.name, step.Add("position", static_cast<std::uint64_t>(facts.position)),
+             "has restarted, and has all revocations that its peers know");
+  }
+}
+
 void ClusterWitness::ConfirmStart(const ClusterFacts& facts, const Latest& earlier) {
   const auto is_aligned = [&](const std::string& cluster) {
     return earlier.contains(cluster) && latest_.contains(cluster) &&
            IsQueueAligned(*latest_.at(cluster), facts.name);
   };
-  const bool has_revocations = keys_.Advance(facts.name, clusters_, clock_.MonotonicNs()) ||
-                               !HasGuard(ContinuityGuard::kStartRevocations);
-  if (has_revocations && std::ranges::all_of(clusters_, is_aligned)) {
+  // Customers get their keys back first, so that they can cancel.
+  if (!facts.state.AwaitsRevocations() && std::ranges::all_of(clusters_, is_aligned)) {
     RestParameters step;
     step.Add("step", "PROCEED").Add("confirmsStart", "true").Add("timeline", facts.state.id);
     SendStep(facts.name, step.Add("position", static_cast<std::uint64_t>(facts.position)),

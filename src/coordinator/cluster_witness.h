@@ -10,6 +10,7 @@
 // Lifetime: same as ClusterCalls.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -46,6 +47,9 @@ class ClusterWitness {
   void OnQueue(const std::vector<ActionQueue::Due>& queue) { queue_ = queue; }
 
   [[nodiscard]] const Latest& latest() const { return latest_; }
+  // True from the start until each cluster has been polled, and none awaits revocations.
+  // Threads: any.
+  [[nodiscard]] bool MayLackRevocations() const { return may_lack_revocations_; }
 
  private:
   void Poll(const std::string& cluster);
@@ -66,6 +70,8 @@ class ClusterWitness {
   // Whether the queue has caught up with `facts`, and has nothing due if those are of `cluster`.
   [[nodiscard]] bool IsQueueAligned(const ClusterFacts& facts, const std::string& cluster) const;
   void ConfirmStart(const ClusterFacts& facts, const Latest& earlier);
+  void ConfirmKeys(const ClusterFacts& facts);
+  void CheckOwnKeys();
   void BeginTimeline(const ClusterFacts& facts);
   void SendStep(const std::string& cluster, const RestParameters& step, const std::string& news);
 
@@ -82,6 +88,8 @@ class ClusterWitness {
   Latest latest_;
   std::map<std::string, Latest> latest_at_wait_;  // by cluster: latest_ when it last waited
   KeyHandover keys_;
+  std::set<std::string> with_keys_;  // the clusters whose last poll showed no wait for revocations
+  std::atomic<bool> may_lack_revocations_{calls_.MaySend()};
   std::uint64_t era_ = 0;
   std::vector<ClusterFacts> compared_;
   bool is_comparing_ = false;

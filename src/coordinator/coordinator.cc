@@ -88,7 +88,7 @@ class Coordinator::Impl final : public HttpHandler {
         calls_(deps.loop, client_, deps.clock, [this] { return state_; }, {}),
         report_calls_(
             deps.loop, client_, deps.clock, [this] { return state_; }, kReportLimits),
-        operator_calls_(deps.clock, calls_, records_, deps.operator_key),
+        operator_calls_(deps.clock, calls_, records_, deps.operator_key, deps.keys.hold()),
         witness_(deps.loop, deps.clock, operator_calls_),
         transfers_(deps.loop, operator_calls_, witness_),
         migrations_(deps.loop, operator_calls_, keeper_),
@@ -134,6 +134,7 @@ class Coordinator::Impl final : public HttpHandler {
   }
   void Offer(const PartitionMap& map) { keeper_.Offer(map); }
   [[nodiscard]] Status Problem() const { return keeper_.Problem(); }
+  [[nodiscard]] const ClusterWitness& witness() const { return witness_; }
   void AddMetrics(Metrics& metrics) const {
     metrics.AddGauge("lockstep_oldest_pending_action_seconds",
                      "Age of the oldest queued action that has not reached every cluster; 0: none",
@@ -448,6 +449,7 @@ void Coordinator::Begin(const PartitionCluster& own, const std::vector<PlacedSym
 }
 void Coordinator::Offer(const PartitionMap& map) { impl_->Offer(map); }
 Status Coordinator::Problem() const { return impl_->Problem(); }
+bool Coordinator::MayLackRevocations() const { return impl_->witness().MayLackRevocations(); }
 void Coordinator::AddMetrics(Metrics& metrics) const { impl_->AddMetrics(metrics); }
 HttpHandler& Coordinator::admin() { return *impl_; }
 

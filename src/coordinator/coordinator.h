@@ -61,6 +61,8 @@ class Coordinator {
 
   // Why the map cannot be changed now; Ok if it can.
   [[nodiscard]] Status Problem() const;
+  // See ClusterWitness::MayLackRevocations.
+  [[nodiscard]] bool MayLackRevocations() const;
 
  private:
   class Impl;

@@ -41,8 +41,9 @@ OperatorCalls::Key EnvironmentKeyOr(OperatorCalls::Key fallback) {
   return [key] { return std::optional(key); };
 }
 
-std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, HttpMethod method,
-                                                 std::string_view path, std::string text) {
+std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, const KeyHold* hold,
+                                                 HttpMethod method, std::string_view path,
+                                                 std::string text) {
   const Mac mac = key.record->hmac.Sign({std::as_bytes(std::span(text))});
   text += "&signature=" + HexEncode(mac);
   auto request =
@@ -50,6 +51,9 @@ std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, HttpMethod
                                                       .target = std::string(path),
                                                       .headers = {{"X-MBX-APIKEY", key.api_key}},
                                                       .body = {}});
+  if (hold != nullptr) {
+    request->headers.emplace_back(kPassHeader, hold->PassFor(HexEncode(mac)));
+  }
   if (method == HttpMethod::kGet) {
     request->target.append("?").append(text);
   } else {
@@ -62,8 +66,12 @@ std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, HttpMethod
 }  // namespace
 
 OperatorCalls::OperatorCalls(const Clock& clock, ClusterCalls& calls, ClusterRecords& records,
-                             Key key)
-    : clock_(clock), calls_(calls), records_(records), key_(EnvironmentKeyOr(std::move(key))) {}
+                             Key key, const KeyHold* hold)
+    : clock_(clock),
+      calls_(calls),
+      records_(records),
+      key_(EnvironmentKeyOr(std::move(key))),
+      hold_(hold) {}
 
 void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::string_view path,
                          RestParameters parameters, Text done, const Text& failed) {
@@ -100,13 +108,13 @@ void OperatorCalls::Call(const std::string& cluster, HttpMethod method, std::str
   }
   parameters.Add("recvWindow", std::uint64_t{kRecvWindowMs});
   parameters.Add("timestamp", static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));
-  auto without_route = SignedByOperator(*key, method, path, parameters.text());
+  auto without_route = SignedByOperator(*key, hold_, method, path, parameters.text());
   AddSignedRoute(parameters, method, path);
   const ClusterRecord* const record = records_.Find(cluster);
   const bool has_point = record != nullptr && !record->point.empty();
   calls_.Send(
       cluster, ClusterCalls::Recipient::kLeader,
-      SignedByOperator(*key, method, path, parameters.text()),
+      SignedByOperator(*key, hold_, method, path, parameters.text()),
       [this, cluster, method, without_route = std::move(without_route), done](HttpResult response) {
         if (MayNotKnowSignedRoute(response.status, response.body)) {
           calls_.Send(cluster, ClusterCalls::Recipient::kLeader, without_route, done);

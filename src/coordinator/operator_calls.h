@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "auth/embedded_key_store.h"
+#include "auth/key_hold.h"
 #include "base/clock.h"
 #include "client/rest/rest_request.h"
 #include "coordinator/map/cluster_records.h"
@@ -29,7 +30,9 @@ class OperatorCalls {
   using Key = std::function<std::optional<NamedKey>()>;
 
   // A key in LOCKSTEP_COORDINATOR_API_KEY and LOCKSTEP_COORDINATOR_API_SECRET replaces `key`.
-  OperatorCalls(const Clock& clock, ClusterCalls& calls, ClusterRecords& records, Key key);
+  // `hold` computes the requests' passes; null: they have none.
+  OperatorCalls(const Clock& clock, ClusterCalls& calls, ClusterRecords& records, Key key,
+                const KeyHold* hold = nullptr);
 
   // Returns false if there will never be a key.
   [[nodiscard]] bool MaySend() const { return key_ != nullptr; }
@@ -58,6 +61,7 @@ class OperatorCalls {
   ClusterCalls& calls_;
   ClusterRecords& records_;
   const Key key_;
+  const KeyHold* const hold_;
   std::map<std::string, Clearance> clearances_;  // by cluster
 };
 

@@ -141,6 +141,9 @@ ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
                      first_trading_loop()) {
   engine_.SetTimelineListener(timeline_.keeper());
+  if (!config_.is_standby) {
+    keys_->HoldWhile([this] { return timeline_.keeper().MayLackRevocations(); });
+  }
   events_.KeepOutOfForks();
   events_.SetStarting(true);
   router_reader_.SetBackground();

@@ -71,10 +71,13 @@ Status ReadTimelinePage(JsonReader& from, ClusterFacts& page) {
   state.is_held = from.Flag("held") ? 1 : 0;
   bool awaits_coordinator = false;
   bool awaits_second_site = false;
+  bool awaits_revocations = false;
+  from.Take("awaitsRevocations", awaits_revocations);
   from.Take("awaitsCoordinator", awaits_coordinator);
   from.Take("awaitsSecondSite", awaits_second_site);
   state.awaited_witnesses = (awaits_coordinator ? kTimelineCoordinator : 0) |
-                            (awaits_second_site ? kTimelineSecondSite : 0);
+                            (awaits_second_site ? kTimelineSecondSite : 0) |
+                            (awaits_revocations ? kTimelineRevocations : 0);
   from.Take("closedMarkets", state.closed_markets);
   from.Take("lastAction", state.last_action);
   from.ForEach("rows", [&](JsonReader& row) { page.rows.push_back(ReadFactMembers(row)); });
@@ -104,6 +107,7 @@ std::string ToJson(const ClusterFacts& page) {
     json.Field("moneyWaits", page.state.money_waits != 0);
     json.Field("held", page.state.is_held != 0);
     json.Field("awaitsCoordinator", (page.state.awaited_witnesses & kTimelineCoordinator) != 0);
+    json.Field("awaitsRevocations", page.state.AwaitsRevocations());
     json.Field("awaitsSecondSite", (page.state.awaited_witnesses & kTimelineSecondSite) != 0);
     json.Field("closedMarkets", page.state.closed_markets);
     json.Field("lastAction", page.state.last_action);

@@ -24,7 +24,8 @@ inline constexpr auto kTimelineOptionNames =
          {"resumeWithdrawals", kTimelineResumesWithdrawals},
          {"sent", kTimelineSent},
          {"credited", kTimelineCredited},
-         {"confirmsStart", kTimelineCoordinator}});
+         {"confirmsStart", kTimelineCoordinator},
+         {"confirmsKeys", kTimelineRevocations}});
 
 struct ClusterFacts {
   std::string name{};

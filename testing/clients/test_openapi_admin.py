@@ -165,7 +165,7 @@ def walk_timeline(call):
     lost = {"timeline": first["timeline"], "peer": "B", "number": 9}
     correction = {"step": "CORRECT", "accountId": 7, "assetId": 2, "symbolId": 0, "units": 3, "sent": True, **lost}
     assert "STALE_REPAIR" in call("POST", "timeline", 409, **correction)["msg"]
-    call("POST", "timeline", step="PROCEED", timeline=first["timeline"], position=first["position"], confirmsStart=True)
+    call("POST", "timeline", step="PROCEED", timeline=first["timeline"], position=first["position"], confirmsStart=True, confirmsKeys=True)
     call("POST", "timeline", step="HOLD")
     call("POST", "timeline", **correction)
     call("POST", "timeline", step="END", credited=True, **lost)

@@ -308,8 +308,8 @@ class ContinuityRun {
       SleepMs(200);
       for (const auto& [key, knowers] : revocations) {
         world_.report.Require(
-            !knowers.AnySurvives() || !PlaceOrder("a1", key, "AAAUSDT", true, 10).ok(),
-            "2: a revoked key trades");
+            !knowers.AnySurvives() || !Signed("a1", HttpMethod::kGet, "/api/v3/account?", key).ok(),
+            "2: a revoked key reads its account");
       }
     }
     world_.connector.Start();

@@ -11,6 +11,7 @@
 #include "auth/feed/account_reservations.h"
 #include "auth/feed/key_feed.h"
 #include "auth/feed/remote_key_source.h"
+#include "auth/key_hold.h"
 #include "auth/key_store.h"
 #include "base/assert.h"
 #include "base/clock.h"
@@ -120,7 +121,9 @@ class Leader final : public HttpHandler {
     options.log_line = [](LogLevel level, const auto& line) { WriteLog(level, "keys", line); };
     options.request_reservation = [&](AccountId account) { reservations.Request(account); };
     const KeyFeed feed(options, SharedSecret(), AuthSource(), clock_);
-    Serve(LayeredKeyStore(feed.keys(), OperatorKeys()), *audit);
+    KeyHold hold(feed.keys(), SharedSecret());
+    hold.Begin([this] { return timeline_.MayLackRevocations(); });
+    Serve(LayeredKeyStore(feed.keys(), OperatorKeys(), &hold), *audit);
     return Status::Ok();
   }
 

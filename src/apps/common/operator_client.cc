@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <thread>
 #include <utility>
 
 #include "base/clock.h"
 #include "base/time_units.h"
+#include "gateway/api/api_error.h"
 #include "net/address.h"
 #include "net/http_request.h"
 
@@ -36,6 +38,21 @@ Result<std::string> RedirectTarget(const std::string& from, const std::string& l
   return target->Url();
 }
 
+// A key that is on hold after a start has done nothing, so the request may be signed anew.
+Result<RestResponse> AwaitKey(const std::function<Result<RestResponse>()>& send) {
+  const std::string on_hold = MakeError(ErrorKind::kKeyOnHold).message;
+  const SystemClock clock;
+  const std::int64_t end_ns = clock.MonotonicNs() + kFailoverNs;
+  for (;;) {
+    auto response = send();
+    if (!response || response->status != kHttpUnavailable || !response->body.contains(on_hold) ||
+        clock.MonotonicNs() >= end_ns) {
+      return response;
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  }
+}
+
 }  // namespace
 
 OperatorClient::OperatorClient(std::string address, Result<Credentials> key)
@@ -45,6 +62,11 @@ OperatorClient::OperatorClient(std::string address, Result<Credentials> key)
 
 Result<RestResponse> OperatorClient::Send(RestMethod method, std::string_view path,
                                           const RestParameters& parameters) {
+  return AwaitKey([&] { return FollowRedirects(method, path, parameters); });
+}
+
+Result<RestResponse> OperatorClient::FollowRedirects(RestMethod method, std::string_view path,
+                                                     const RestParameters& parameters) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto request, Sign(method, path, parameters, kRecvWindowMs));
   for (int redirects = 0;; ++redirects) {
     auto response =
@@ -59,9 +81,11 @@ Result<RestResponse> OperatorClient::Send(RestMethod method, std::string_view pa
 
 Result<RestResponse> OperatorClient::SendToNode(std::string_view path,
                                                 const RestParameters& parameters) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto request,
-                            Sign(RestMethod::kPost, path, parameters, kRecvWindowMs));
-  return SendOnce(request, kActionTimeoutMs);
+  return AwaitKey([&]() -> Result<RestResponse> {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto request,
+                              Sign(RestMethod::kPost, path, parameters, kRecvWindowMs));
+    return SendOnce(request, kActionTimeoutMs);
+  });
 }
 
 Result<RestResponse> OperatorClient::SendToLeader(std::span<const std::string> members,

@@ -39,6 +39,8 @@ class OperatorClient {
   [[nodiscard]] const std::string& address() const { return address_; }
 
  private:
+  [[nodiscard]] Result<RestResponse> FollowRedirects(RestMethod method, std::string_view path,
+                                                     const RestParameters& parameters);
   [[nodiscard]] Status CheckKey() const;
   [[nodiscard]] Result<RestRequest> Sign(RestMethod method, std::string_view path,
                                          const RestParameters& parameters,

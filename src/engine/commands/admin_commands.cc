@@ -74,8 +74,7 @@ RejectReason AdminCommands::CreateSymbol(std::span<const std::byte> command) {
   const TimelineState timeline = TimelineOf(state_);
   symbols.RaiseIds(symbol, timeline.id_floor);  // a lost tail may have had the symbol
   // The market opens with the others, because the cluster may still lack a freeze.
-  if ((timeline.closed_markets != 0 || timeline.awaited_witnesses != 0) &&
-      symbol.IsOpenForOrders()) {
+  if ((timeline.closed_markets != 0 || timeline.AwaitsWitness()) && symbol.IsOpenForOrders()) {
     state_.timeline->closed_markets.Put({record.id}, record.status);
     ++state_.timeline->current.closed_markets;
     symbols.SetStatus(symbol, sbe::TradingStatus::CANCEL_ONLY);

@@ -46,7 +46,7 @@ bool MustWaitForReconciliation(const TimelineState& timeline, std::span<const st
   if (!HasGuard(ContinuityGuard::kTimelineMoney)) {
     return false;
   }
-  if (!is_held && timeline.money_waits == 0 && timeline.awaited_witnesses == 0) {
+  if (!is_held && timeline.money_waits == 0 && !timeline.AwaitsWitness()) {
     // Nothing would reopen a closed market on its new cluster.
     return timeline.closed_markets != 0 && FamilyOf(id) == CommandFamily::kMigration;
   }
@@ -174,13 +174,17 @@ void TimelineCommands::Run(const TimelineRequest& step) {
   if (witnesses != 0 && !tables.current.HasMarketsClosedByLoss() &&
       HasGuard(ContinuityGuard::kStartWitnesses)) {
     CloseMarkets();
-    tables.current.awaited_witnesses = witnesses;
+    tables.current.DismissWitnesses();
+    tables.current.awaited_witnesses |= witnesses;
+  }
+  if ((step.options & kTimelineRevocations) != 0 && HasGuard(ContinuityGuard::kStartRevocations)) {
+    tables.current.awaited_witnesses |= kTimelineRevocations;
   }
 }
 
 RejectReason TimelineCommands::Proceed(const TimelineRequest& step) {
   TimelineState& timeline = state_.timeline->current;
-  if ((step.options & kTimelineWitnesses) == 0) {
+  if ((step.options & kTimelineWaits) == 0) {
     if (timeline.is_held != 0) {
       return RejectReason::NOT_RECONCILED;
     }
@@ -191,11 +195,10 @@ RejectReason TimelineCommands::Proceed(const TimelineRequest& step) {
   if (step.position <= state_.timeline->NewestRun().position) {
     return RejectReason::STALE_REPAIR;
   }
-  if ((timeline.awaited_witnesses & step.options) != 0) {
-    timeline.awaited_witnesses &= static_cast<std::uint8_t>(~step.options);
-    if (timeline.awaited_witnesses == 0) {
-      ReopenMarkets();
-    }
+  const bool has_waited = timeline.AwaitsWitness();
+  timeline.awaited_witnesses &= static_cast<std::uint8_t>(~step.options);
+  if (has_waited && !timeline.AwaitsWitness()) {
+    ReopenMarkets();
   }
   return RejectReason::NONE;
 }
@@ -211,7 +214,7 @@ void TimelineCommands::CloseMarkets() {
     CloseMarket(slot);
   }
   if (TimelineState& timeline = state_.timeline->current; timeline.closed_markets != 0) {
-    timeline.awaited_witnesses = 0;  // no witness may reopen what a loss has closed
+    timeline.DismissWitnesses();  // no witness may reopen what a loss has closed
   }
 }
 
@@ -256,7 +259,7 @@ void TimelineCommands::Resume(bool resumes_withdrawals) {
   TimelineTables& tables = *state_.timeline;
   tables.current.money_waits = 0;
   tables.current.is_held = 0;
-  tables.current.awaited_witnesses = 0;
+  tables.current.DismissWitnesses();
   ReopenMarkets();
   if (!resumes_withdrawals || state_.custody == nullptr) {
     return;
@@ -280,7 +283,7 @@ RejectReason TimelineCommands::Own(const TimelineRequest& step) {
     state_.symbols.RaiseIds(state_.symbols[slot],
                             static_cast<std::uint64_t>(state_.clock.now_ns / kNsPerUs));
     if (was_elsewhere) {
-      state_.timeline->current.awaited_witnesses = 0;
+      state_.timeline->current.DismissWitnesses();
       CloseMarket(slot);
     }
   }

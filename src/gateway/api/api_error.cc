@@ -42,6 +42,9 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kSeveralClusters, 400, -1128,
      "{} and {} are traded on different clusters: request each one separately, or use an "
      "edge for both."},
+    {ErrorKind::kKeyOnHold, 503, -1001,
+     "Nothing was done: the exchange has restarted and is checking its API keys. Retry the same "
+     "request."},
     {ErrorKind::kOwnerUnknown, 503, -1001,
      "Nothing was done: the cluster that trades this symbol is not known yet. Retry the same "
      "request."},

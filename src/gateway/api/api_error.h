@@ -26,6 +26,7 @@ enum class ErrorKind : std::uint8_t {
   kNoLeader,                   // -1001
   kOtherCluster,               // -1008 {symbol} {its owner's address}
   kSeveralClusters,            // -1128 {symbol} {symbol}
+  kKeyOnHold,                  // -1001
   kOwnerUnknown,               // -1001
   kClusterUnreachable,         // -1001 {cluster}
   kFilterFailure,              // -1013 {filter}

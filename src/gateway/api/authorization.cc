@@ -16,6 +16,7 @@
 #include "auth/crypto/base64.h"
 #include "auth/crypto/ed25519.h"
 #include "auth/crypto/hmac.h"
+#include "auth/key_hold.h"
 #include "base/ascii.h"
 #include "base/hex.h"
 #include "base/os/smooth_clock.h"
@@ -190,7 +191,8 @@ std::string RouteOf(const HttpRequest& request) {
 
 CredentialHeaders ReadCredentialHeaders(const HttpRequest& request) {
   constexpr std::string_view kScheme = "Bearer ";
-  CredentialHeaders headers{.api_key = request.Header("X-MBX-APIKEY")};
+  CredentialHeaders headers{.api_key = request.Header("X-MBX-APIKEY"),
+                            .pass = request.Header(kPassHeader)};
   if (headers.api_key.empty()) {
     const std::string_view authorization = request.Header("Authorization");
     if (authorization.size() > kScheme.size() &&
@@ -317,6 +319,9 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
   if (!required.IsMetBy(found->permissions) || !found->addresses.Admits(required.peer)) {
     return reject(ErrorKind::kRejectedApiKey);
   }
+  if (IsOnHold(keys_, key) && !keys_.hold()->IsPass(headers.pass, text.signature)) {
+    return reject(ErrorKind::kKeyOnHold);
+  }
   CheckTime(wall_ns, reader);
   const RequestId of_signature =
       RequestIdOf(signature, required.twin_endpoint.value_or(required.endpoint));
@@ -350,6 +355,9 @@ ApiResult<Identity> Authorization::CheckKey(std::string_view key, std::string_vi
       (found->permissions & kPermissionRead) == 0 || !found->addresses.Admits(peer)) {
     return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
   }
+  if (IsOnHold(keys_, key)) {
+    return std::unexpected(MakeError(ErrorKind::kKeyOnHold));
+  }
   return Identity{.account = found->account,
                   .permissions = found->permissions,
                   .api_key = std::string(key),
@@ -360,6 +368,9 @@ ApiResult<Identity> Authorization::FindBearer(std::string_view token, std::int64
   auto bearer = FindToken(token, wall_ns);
   if (!bearer) {
     return std::unexpected(MakeError(ErrorKind::kRejectedToken));
+  }
+  if (IsOnHold(keys_, bearer->session)) {
+    return std::unexpected(MakeError(ErrorKind::kKeyOnHold));
   }
   return Identity{.account = bearer->record->account,
                   .permissions = bearer->record->permissions,

@@ -10,6 +10,7 @@
 //   -2015         the key is unknown or disabled
 //   -1022         the signature is wrong
 //   -2015         the key lacks the permission, or may not be used from this address
+//   -1001         the key is on hold after a start
 //   -1102, -1100  timestamp and recvWindow are missing or malformed
 //   -1131, -1021  recvWindow is too large, or the timestamp is outside it
 //   -1022         an operator's bytes were signed for another route, or must name theirs
@@ -75,6 +76,7 @@ struct AccessRequirements {
 struct CredentialHeaders {
   std::string_view api_key = {};  // X-MBX-APIKEY
   std::string_view token = {};    // the Authorization header after "Bearer "
+  std::string_view pass = {};     // see KeyHold
 };
 [[nodiscard]] CredentialHeaders ReadCredentialHeaders(const HttpRequest& request);
 
@@ -90,11 +92,11 @@ class Authorization {
                                           ParameterReader& reader) const;
 
   // Returns the identity of a key that has READ permission from `peer`, for endpoints that need no
-  // signature. Errors: -2014, -2015.
+  // signature. Errors: -2014, -2015, -1001.
   [[nodiscard]] ApiResult<Identity> CheckKey(std::string_view key, std::string_view peer,
                                              std::int64_t wall_ns) const;
 
-  // Returns the identity of an access token, without a request_id. Error: -1002.
+  // Returns the identity of an access token, without a request_id. Errors: -1002, -1001.
   [[nodiscard]] ApiResult<Identity> FindBearer(std::string_view token, std::int64_t wall_ns) const;
 
   // Returns the request's API key or session id for logging, even if the request is rejected.

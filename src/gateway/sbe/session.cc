@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "auth/key_hold.h"
 #include "base/os/smooth_clock.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
@@ -209,6 +210,10 @@ void Session::OnLogon(std::span<const std::byte> message) {
       Count(services_.counters.logon_failures);
       Close(Error::TIMESTAMP_OUTSIDE_WINDOW, "timestampNs is too far from the server's clock");
       return;
+  }
+  if (IsOnHold(keys, claim.api_key)) {
+    Close(Error::BACK_PRESSURED, "the exchange has restarted and is checking its API keys");
+    return;
   }
   if (logon.cancelOnDisconnect() != 0 && !CustomerMaySendAll<sbe::CancelAll>(key->permissions)) {
     Count(services_.counters.logon_failures);

@@ -120,7 +120,7 @@ std::string NodeTimeline::Notice() const {
   if (state.AwaitsReconciliation()) {
     return "the timeline is not reconciled\n";
   }
-  return state.awaited_witnesses != 0 ? "the markets wait for a witness of this start\n" : "";
+  return state.AwaitsWitness() ? "the markets wait for a witness of this start\n" : "";
 }
 
 }  // namespace lockstep

@@ -77,6 +77,9 @@ Status CoordinatorServer::Run() {
                                 .operator_key = [this] { return keys_->OperatorKey(); },
                                 .auth_service = config_.auth.service});
   LOCKSTEP_RETURN_IF_ERROR(coordinator_->Start());
+  if (place.log.IsUsed()) {  // on the home cluster's hosts, its disk goes back with theirs
+    keys_->HoldWhile([this] { return coordinator_->MayLackRevocations(); });
+  }
   keys_->AddMetrics(metrics_);
   coordinator_->AddMetrics(metrics_);
   std::vector<WebRoute> routes = coordinator_->Routes();

@@ -182,8 +182,16 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(key), MakeSource(config),
                                     feed_clock_);
   feed_->AwaitContact(kFirstContactMs);
-  layers_ = std::make_unique<LayeredKeyStore>(feed_->keys(), *local_);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto own_secret, MasterKey::Random());
+  hold_.emplace(feed_->keys(), feed_secret_ ? *feed_secret_ : own_secret);
+  layers_ = std::make_unique<LayeredKeyStore>(feed_->keys(), *local_, &*hold_);
   return Status::Ok();
+}
+
+void NodeKeys::HoldWhile(std::function<bool()> lasts) {
+  if (hold_) {
+    hold_->Begin(std::move(lasts));
+  }
 }
 
 HttpHandler* NodeKeys::MakeHandler(IoThread& loop) {

@@ -20,6 +20,7 @@
 #include "auth/feed/account_reservations.h"
 #include "auth/feed/key_feed.h"
 #include "auth/feed/unopened_accounts.h"
+#include "auth/key_hold.h"
 #include "auth/key_store.h"
 #include "auth/revoked_keys.h"
 #include "auth_service/auth_service.h"
@@ -52,6 +53,8 @@ class NodeKeys {
     return local_->FindWith(kPermissionAdmin);
   }
   [[nodiscard]] RevokedKeys& revoked() { return *revoked_; }
+  // See KeyHold::Begin. Does nothing if there are only local keys.
+  void HoldWhile(std::function<bool()> lasts);
   // The file with the key that the web page gives to visitors of a --dev exchange.
   [[nodiscard]] static std::string VisitorKeyPath(const ExchangeConfig& config);
 
@@ -109,6 +112,7 @@ class NodeKeys {
   std::unique_ptr<AccountReservations> reservations_;  // null like feed_
   std::atomic<bool> has_reserved_existing_{false};
   std::unique_ptr<KeyFeed> feed_;  // null if there are only local keys
+  std::optional<KeyHold> hold_;
   std::unique_ptr<LayeredKeyStore> layers_;
   std::unique_ptr<RevokedKeys> revoked_;  // on top of all other stores
 };

@@ -39,6 +39,20 @@ inline constexpr auto kTimelineCauseNames =
   return kTimelineCauseNames[index < kTimelineCauseNames.size() ? index : 0];
 }
 
+// The options of a TimelineStep.
+inline constexpr std::uint8_t kTimelineClosesMarkets = 1;       // BEGIN, HOLD
+inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
+inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
+inline constexpr std::uint8_t kTimelineCredited = 8;            // END
+inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN
+// The witnesses for which RUN begins to wait, and for which PROCEED ends the wait.
+inline constexpr std::uint8_t kTimelineCoordinator = 32;
+inline constexpr std::uint8_t kTimelineSecondSite = 64;
+inline constexpr std::uint8_t kTimelineWitnesses = kTimelineCoordinator | kTimelineSecondSite;
+// Like a witness, but API keys wait for it instead of the markets.
+inline constexpr std::uint8_t kTimelineRevocations = 128;
+inline constexpr std::uint8_t kTimelineWaits = kTimelineWitnesses | kTimelineRevocations;
+
 // Snapshots store the next three records byte for byte.
 struct TimelineState {
   std::uint64_t id = 0;         // 0: the log has lost nothing
@@ -50,18 +64,23 @@ struct TimelineState {
   std::uint64_t last_action = 0;  // of the Coordinator's queue
   std::uint32_t closed_markets = 0;
   TimelineCause cause = TimelineCause::kNone;
-  std::uint8_t money_waits = 0;  // the timeline has not been compared with the other clusters
-  std::uint8_t is_held = 0;      // a difference is known, or a reconciliation is under way
-  // Bits of kTimelineWitnesses. While any is set, the closed markets are those of a start.
-  std::uint8_t awaited_witnesses = 0;
+  std::uint8_t money_waits = 0;        // the timeline has not been compared with the other clusters
+  std::uint8_t is_held = 0;            // a difference is known, or a reconciliation is under way
+  std::uint8_t awaited_witnesses = 0;  // bits of kTimelineWaits
 
+  // If so, the closed markets are those of a start.
+  [[nodiscard]] bool AwaitsWitness() const { return (awaited_witnesses & kTimelineWitnesses) != 0; }
+  [[nodiscard]] bool AwaitsRevocations() const {
+    return (awaited_witnesses & kTimelineRevocations) != 0;
+  }
+  void DismissWitnesses() { awaited_witnesses &= kTimelineRevocations; }
   [[nodiscard]] bool HasMarketsClosedByLoss() const {
-    return closed_markets != 0 && awaited_witnesses == 0;
+    return closed_markets != 0 && !AwaitsWitness();
   }
   [[nodiscard]] bool AwaitsReconciliation() const {
     return money_waits != 0 || is_held != 0 || HasMarketsClosedByLoss();
   }
-  [[nodiscard]] bool SuspendsWithdrawals() const { return is_held != 0 || awaited_witnesses != 0; }
+  [[nodiscard]] bool SuspendsWithdrawals() const { return is_held != 0 || AwaitsWitness(); }
 };
 
 // The part of a log that one leader wrote in one term or process.
@@ -81,17 +100,6 @@ struct TimelineView {
   // Oldest first.
   [[nodiscard]] std::span<const LogRun> runs() const { return {run_slots.data(), run_count}; }
 };
-
-// The options of a TimelineStep.
-inline constexpr std::uint8_t kTimelineClosesMarkets = 1;       // BEGIN, HOLD
-inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
-inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
-inline constexpr std::uint8_t kTimelineCredited = 8;            // END
-inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN
-// The witnesses for which RUN begins to wait, and for which PROCEED ends the wait.
-inline constexpr std::uint8_t kTimelineCoordinator = 32;
-inline constexpr std::uint8_t kTimelineSecondSite = 64;
-inline constexpr std::uint8_t kTimelineWitnesses = kTimelineCoordinator | kTimelineSecondSite;
 
 using ClusterName = FixedText<kMaxClusterNameBytes>;
 

@@ -71,6 +71,11 @@ void TimelineKeeper::OpenEpoch(std::uint64_t epoch, EntryBuilder& entry) {
   } else if (has_timelines && parts_.started_ns && now.time_ns < *parts_.started_ns) {
     guards = parts_.witnesses | kTimelineAfterStart;
   }
+  // A standby has followed the Auth service itself.
+  if ((guards & kTimelineCoordinator) != 0 &&
+      !(begins && loss_.cause == TimelineCause::kPromotion)) {
+    guards |= kTimelineRevocations;
+  }
   epoch_ = epoch;
   run_ = NewId();
   is_run_submitted_ = guards != 0 || !view_.runs().empty();
@@ -92,16 +97,29 @@ void TimelineKeeper::Step(std::int64_t monotonic_ns) {
       IsLossOpen(loss_, now)) {
     Submit(BeginRequest(loss_));
   }
-  if (!LeadsAndAwaits(kTimelineWitnesses, now)) {
+  // Without a leader, nobody ends the wait, and an operator needs a key to recover the cluster.
+  if (!progress_ns_ || std::exchange(last_position_, now.position) != now.position) {
+    progress_ns_ = monotonic_ns;
+  }
+  is_log_stalled_ = monotonic_ns - *progress_ns_ >= parts_.witness_wait_ns;
+  if (!LeadsAndAwaits(kTimelineWaits, now)) {
     wait_ends_ns_.reset();
   } else if (!wait_ends_ns_) {
-    LogInfo("timeline", "markets accept only cancels until the witnesses confirm this start");
+    LogInfo("timeline", "waiting for the witnesses to confirm this start");
     wait_ends_ns_ = monotonic_ns + parts_.witness_wait_ns;
   } else if (monotonic_ns >= *wait_ends_ns_) {
-    LogWarning("timeline", "the markets open, although {} has not confirmed this start",
-               LeadsAndAwaits(kTimelineCoordinator, now) ? "the Coordinator" : "the second site");
-    EndWait(kTimelineWitnesses, now);
+    LogWarning("timeline", "the wait ends, although {} has not confirmed this start",
+               LeadsAndAwaits(kTimelineCoordinator | kTimelineRevocations, now)
+                   ? "the Coordinator"
+                   : "the second site");
+    EndWait(kTimelineWaits, now);
   }
+}
+
+bool TimelineKeeper::MayLackRevocations() const {
+  const std::scoped_lock lock(mutex_);
+  return parts_.started_ns && (parts_.witnesses & kTimelineCoordinator) != 0 && !is_log_stalled_ &&
+         (parts_.progress().time_ns < *parts_.started_ns || view_.state.AwaitsRevocations());
 }
 
 void TimelineKeeper::AskSecondSite(OffsitePosition& offsite) {

@@ -71,6 +71,8 @@ class TimelineKeeper final : public TimelineListener {
   [[nodiscard]] bool IsEpochOpened() const;
   // Call a few times a second. An empty log begins under rules 0, so its timeline must come later.
   void Step(std::int64_t monotonic_ns);
+  // For KeyHold::Begin. Also true until an entry shows whether this node's start must wait.
+  [[nodiscard]] bool MayLackRevocations() const;
   // Call a few times a second. A second site that has copied this run has no entry that the log lacks.
   void AskSecondSite(OffsitePosition& offsite);
 
@@ -101,6 +103,9 @@ class TimelineKeeper final : public TimelineListener {
   std::uint64_t applied_run_ = 0;  // this node's newest run in the log
   bool is_run_submitted_ = false;
   std::optional<std::int64_t> wait_ends_ns_;  // monotonic
+  std::int64_t last_position_ = 0;
+  std::optional<std::int64_t> progress_ns_;  // monotonic; when Step first saw that position
+  bool is_log_stalled_ = false;
 };
 
 }  // namespace lockstep

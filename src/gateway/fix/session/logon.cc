@@ -11,6 +11,7 @@
 
 #include "auth/crypto/base64.h"
 #include "auth/crypto/hmac.h"
+#include "auth/key_hold.h"
 #include "auth/key_store.h"
 #include "base/ascii.h"
 #include "base/counter.h"
@@ -240,6 +241,10 @@ std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& 
   }
   if (Verdict refusal = CheckLogonTime(message, logon, services)) {
     return refusal;
+  }
+  if (IsOnHold(services.keys, logon.api_key)) {
+    return LogonRefusal{LogonFailure::kUnavailable,
+                        "The exchange has restarted and is checking its API keys. Log on again."};
   }
   return Authorize(*key, services, logon);
 }

@@ -1,0 +1,78 @@
+"""A host's disk goes back with the Auth service's store, and revives a revoked key. Only the other cluster knows better."""
+
+import hmac
+import json
+import signal
+import time
+
+import requests
+from binary_client import BinaryClient
+from bundled_exchange import BundledExchange, Customer
+from customer_venue import send
+from fix_client import FixClient
+from local_node import addresses
+from local_processes import TIMEOUT_S, free_ports, wait_until
+from service_host import run
+from websockets.sync.client import connect
+
+UNITS = ("auth", "node", "coordinator")
+ON_HOLD = "checking its API keys"
+
+
+def restart_with_copy(host, source, target):
+    for unit in UNITS:
+        host.units[unit].kill()
+    run("sh", "-ec", f"rm -rf {target}; cp -a {source} {target}; rm -f {target}/lib/lockstep/original", cwd=host.root)
+    for unit in UNITS:
+        host.start(unit)
+    for unit in UNITS:
+        host.await_unit(unit)
+
+
+def ask_websocket(address, key):
+    parameters = {"apiKey": key["apiKey"], "timestamp": time.time_ns() // 10**6}
+    text = "&".join(f"{name}={value}" for name, value in parameters.items())
+    parameters["signature"] = hmac.new(key["apiSecret"].encode(), text.encode(), "sha256").hexdigest()
+    with connect(f"ws://{address}/ws-api/v3") as socket:
+        socket.send(json.dumps({"id": 1, "method": "account.status", "params": parameters}))
+        return socket.recv(TIMEOUT_S)
+
+
+def test_a_revived_key_gets_in_on_no_port(tmp_path):
+    with BundledExchange(tmp_path, 1) as site:
+        site.open()
+        home, peer = site.hosts
+        node, fix = home.address(), f"127.0.0.1:{free_ports(1)}"
+        config = home.root / "etc/lockstep/node.toml"
+        config.write_text(config.read_text().replace("[timelines]\n", f'[fix]\norders = "{fix}"\n[timelines]\nwitness_wait_seconds = 3600\n'))
+        alice, bob = Customer(site, "alice"), Customer(site, "bob")
+        key = {"apiKey": alice.api.key, "apiSecret": alice.api.secret.decode()}
+        bob.balances()
+        restart_with_copy(home, "var", "snapshot")
+        alice.balances()
+        alice.auth("DELETE", f"key?apiKey={alice.api.key}", also=404)
+        wait_until(lambda: send(peer.address(), key, "GET", "/api/v3/account").status_code == 401, "the revocation")
+
+        peer.vanish(silently=True)
+        restart_with_copy(home, "snapshot", "var")
+        site.leader()
+        assert ON_HOLD in send(node, key, "GET", "/api/v3/account").text
+        assert ON_HOLD in send(node, key, "DELETE", "/api/v3/openOrders", symbol="BTCUSDT").text
+        assert ON_HOLD in requests.get(f"http://{node}/api/v3/account", headers={"Authorization": f"Bearer {alice.token}"}, timeout=TIMEOUT_S).text
+        assert ON_HOLD in ask_websocket(node, key)
+        with BinaryClient(addresses(home.port)["sbe"], key) as binary:
+            assert binary.logon_error == "BACK_PRESSURED"
+        with FixClient(fix, key) as session:
+            session.send_logon({141: "Y"})
+            assert ON_HOLD in session.expect("5")[58]
+        # The Coordinator has the same key, and also a pass.
+        admin = site.keys["admin"]
+        assert ON_HOLD in send(node, admin, "POST", "/admin/v1/timeline", step="PROCEED", confirmsKeys="true").text
+        assert ON_HOLD in send(home.address("coordinator"), admin, "PUT", "/admin/v1/account/status", accountId=bob.account, status="DISABLED").text
+
+        peer.units["node"].running.send_signal(signal.SIGCONT)
+        statuses = set()
+        wait_until(lambda: statuses.add(send(node, key, "GET", "/api/v3/account").status_code) or statuses - {503}, "the repair")
+        assert statuses - {503} == {401}
+        bob.balances()
+        site.admin(f"account disable {alice.account}")
