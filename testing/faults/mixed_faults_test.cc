@@ -84,6 +84,17 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     fmt::print("{} ms: all faults have ended\n", NowMs());
   }
 
+  // Requires that no fault is active.
+  void BlackOut() {
+    LosePowerEverywhere();
+    fmt::print("{} ms: all nodes have lost power\n", NowMs());
+    for (int member = 0; member < cluster().size(); ++member) {
+      Start(member);
+    }
+    AwaitTrading(1);
+    AwaitCompleteLogs();
+  }
+
   std::size_t OneOf(std::size_t count) { return random_() % count; }
 
  private:
@@ -230,6 +241,9 @@ void MixedFaultsTest::RunRounds(const std::function<void()>& after_each_fault) {
     ASSERT_NO_FATAL_FAILURE(EndFaults());
     fmt::print("trading after {} ms\n", AwaitTrading(1).count());
     ASSERT_NO_FATAL_FAILURE(AwaitCompleteLogs());
+  }
+  if (syncs_ && OneOf(2) == 0) {
+    ASSERT_NO_FATAL_FAILURE(BlackOut());
   }
   AwaitTrading();
   web.StopTrading();

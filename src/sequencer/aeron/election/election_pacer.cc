@@ -16,8 +16,13 @@ constexpr std::int64_t kRoundTripsPerStep = 4;
 // With the defaults, an idle leader's ticks are 50 ms apart, and so replace its heartbeats.
 constexpr std::int64_t kIdleIntervalFactor = 4;
 constexpr std::int64_t kQuietHeartbeatsPerTimeout = 3;
+constexpr std::int64_t kTimeoutsPerSync = 2;
 
 }  // namespace
+
+std::int64_t ElectionPacer::HeartbeatTimeoutNs() const {
+  return timeouts_.heartbeat_timeout_ns * backoff_;
+}
 
 std::int64_t ElectionPacer::StepTimeoutNs() const {
   // The canvass ends this long after the last heartbeat, which needs no round trip.
@@ -45,7 +50,7 @@ std::int64_t ElectionPacer::LeaderIntervalNs() const {
 }
 
 void ElectionPacer::SetHeartbeats(AeronTurn& turn) const {
-  turn.heartbeat_timeout_ns = timeouts_.heartbeat_timeout_ns * backoff_;
+  turn.heartbeat_timeout_ns = HeartbeatTimeoutNs();
   turn.heartbeat_interval_ns = timeouts_.heartbeat_interval_ns;
   const std::int64_t longer_by_ns = std::max<std::int64_t>(
       timeouts_.heartbeat_timeout_ns / kQuietHeartbeatsPerTimeout - timeouts_.heartbeat_interval_ns,
@@ -76,7 +81,9 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
     turn.heartbeat_timeout_ns = std::min(turn.heartbeat_timeout_ns,
                                          LeaderIntervalNs() + timeouts_.heartbeat_interval_ns / 2);
   }
-  const std::int64_t patience_ns = std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
+  const std::int64_t patience_ns = last_.is_outrun != 0
+                                       ? kTimeoutsPerSync * HeartbeatTimeoutNs()
+                                       : std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
   const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;
   turn.gives_up = gives_up ? 1 : 0;
   if (gives_up) {
@@ -127,12 +134,14 @@ void ElectionPacer::WatchLoss(const AeronBlock& block, std::int64_t now_ns) {
 
 void ElectionPacer::WatchLeader(const AeronBlock& block, std::int64_t now_ns) {
   const bool waits_for_commit =
-      block.election == kAeronElectionClosed && block.log_position > block.commit_position;
+      block.election == kAeronElectionClosed &&
+      (block.log_position > block.commit_position || block.is_outrun != 0);
   const bool waits = block.role == kAeronLeaderRole &&
                      (waits_for_commit || block.election == kAeronElectionLeaderLogReplication ||
                       block.election == kAeronElectionLeaderReady);
-  const bool has_progressed =
-      block.election != last_.election || block.commit_position != last_.commit_position;
+  const bool has_progressed = block.election != last_.election ||
+                              block.commit_position != last_.commit_position ||
+                              block.is_outrun != last_.is_outrun;
   if (!waits) {
     waits_since_ns_ = kNotWaiting;
   } else if (has_progressed || waits_since_ns_ == kNotWaiting) {

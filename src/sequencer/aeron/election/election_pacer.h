@@ -3,6 +3,7 @@
 // - A leader steps down if no majority follows it, or if its entries are not committed. It then
 //   stays silent so that another member can win, because its own log may be failing to replicate.
 //   The silence must outlast the others' election: with the longest log, it would veto them all.
+// - A leader whose own disk holds up a majority steps down after two heartbeat time-outs.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
 // - If the leader's process has exited, it holds no lease, so the election starts early. A heartbeat
@@ -61,6 +62,7 @@ class ElectionPacer {
  private:
   static constexpr std::int64_t kNotWaiting = -1;
 
+  [[nodiscard]] std::int64_t HeartbeatTimeoutNs() const;
   [[nodiscard]] std::int64_t StepTimeoutNs() const;
   void Yield(std::int64_t now_ns);
   void SetHeartbeats(AeronTurn& turn) const;

@@ -7,6 +7,7 @@
 #include <bit>
 
 #include "base/assert.h"
+#include "base/threads/thread_kind.h"
 #include "sequencer/aeron/jvm/java_machine.h"
 
 // Java reads and writes these structures as longs.
@@ -43,6 +44,9 @@ void JNICALL WaitForIo(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WaitFor
 void JNICALL WaitForCommits(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WaitForCommits(); }
 void JNICALL OnServiceThread(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnServiceThread(); }
 void JNICALL OnIoThread(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnIoThread(); }
+void JNICALL OnArchiveThread(JNIEnv* /*env*/, jclass /*type*/) {
+  ConfigureThread("aeron-archive", ThreadKind::kUrgent);
+}
 void JNICALL WatchSocket(JNIEnv* /*env*/, jclass /*type*/, jint fd, jint port) {
   host.threads->WatchSocket(fd, static_cast<std::uint16_t>(port));
 }
@@ -112,6 +116,7 @@ Status BindNatives(JNIEnv* env) {
       Native("waitForCommits", "()V", &WaitForCommits),
       Native("onServiceThread", "()V", &OnServiceThread),
       Native("onIoThread", "()V", &OnIoThread),
+      Native("onArchiveThread", "()V", &OnArchiveThread),
       Native("watchSocket", "(II)V", &WatchSocket),
       Native("readablePorts", "()J", &ReadablePorts),
       Native("wakeIo", "()V", &WakeIo),

@@ -28,7 +28,8 @@ struct AeronBlock {
   std::int64_t newest_term = -1;
   // The time since a leader sent its commit position, or a follower got it.
   std::int64_t heartbeat_age_ns = 0;
-  std::int64_t naks = 0;  // how often other members have asked this one to resend lost packets
+  std::int64_t naks = 0;       // how often other members have asked this one to resend lost packets
+  std::int64_t is_outrun = 0;  // 1: a majority has recorded more than this leader
 };
 // The parameters of one duty cycle of the consensus module. Turn.java reads the same fields.
 struct AeronTurn {

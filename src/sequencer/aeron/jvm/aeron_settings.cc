@@ -16,6 +16,7 @@ namespace lockstep {
 namespace {
 
 constexpr int kFragments = 64;
+constexpr int kLogPortOffset = 3;
 
 std::string MembersText(const std::vector<AeronMember>& members) {
   std::string text;
@@ -24,7 +25,7 @@ std::string MembersText(const std::vector<AeronMember>& members) {
       return member.host + ":" + std::to_string(member.base_port + offset);
     };
     text += fmt::format("{}{},{},{},{},{},{}", text.empty() ? "" : "|", member.id, at(1), at(2),
-                        at(3), at(4), at(0));
+                        at(kLogPortOffset), at(4), at(0));
   }
   return text;
 }
@@ -54,6 +55,7 @@ std::string AeronSettingsText(const AeronOptions& options) {
   add("members", MembersText(options.members));
   add("host", own->host);
   add("archive.endpoint", fmt::format("{}:{}", own->host, own->base_port));
+  add("log.port", own->base_port + kLogPortOffset);
   add("aeron.dir", DriverDirectoryOf(options));
   add("archive.dir", data_part::kArchive.In(options.directory));
   add("cluster.dir", data_part::kCluster.In(options.directory));

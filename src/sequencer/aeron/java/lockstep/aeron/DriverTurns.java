@@ -33,6 +33,15 @@ final class DriverTurns extends AgentInvoker {
     calls = 0;
   }
 
+  /** Stands in for the duty cycle of an archive that has its own threads. */
+  int runCycle() {
+    int work = 0;
+    for (int call = 0; call < CALLS_PER_CYCLE; call++) {
+      work += invoke();
+    }
+    return work;
+  }
+
   /** The archive invokes the driver repeatedly while it waits for it, so every third call runs. */
   @Override
   public int invoke() {

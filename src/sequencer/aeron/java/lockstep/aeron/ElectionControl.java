@@ -1,6 +1,7 @@
 package lockstep.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.Publication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
@@ -24,6 +25,8 @@ final class ElectionControl {
   private final Object agent;
   private final Field election;
   private final Field recorded;
+  private final Object publisher;
+  private final Field publication;
   private final Field heartbeatTimeout;
   private final Field heartbeatInterval;
   private final Field lastHeartbeat;
@@ -36,6 +39,7 @@ final class ElectionControl {
   private long heartbeatTimeoutNs;
   private long heartbeatIntervalNs;
   private long logPosition;
+  private long appended;
 
   ElectionControl(final ConsensusModule module, final RaftRules rules)
       throws ReflectiveOperationException {
@@ -44,6 +48,8 @@ final class ElectionControl {
     agent = Internals.agentOf(module);
     election = Internals.field(agent.getClass(), "election");
     recorded = Internals.field(agent.getClass(), "appendPosition");
+    publisher = Internals.valueOf(agent, "logPublisher");
+    publication = Internals.field(publisher.getClass(), "publication");
     heartbeatTimeout = Internals.patchedLong(agent, "leaderHeartbeatTimeoutNs");
     heartbeatInterval = Internals.patchedLong(agent, "leaderHeartbeatIntervalNs");
     lastHeartbeat = Internals.field(agent.getClass(), "timeOfLastLogUpdateNs");
@@ -101,7 +107,9 @@ final class ElectionControl {
 
   private void stepDown() throws ReflectiveOperationException {
     if (election.get(agent) == null) {
-      enterElection.invoke(agent, false, "the leader steps down: no majority records its entries");
+      final String why =
+          rules.hasMajorityBeyond(logPosition) ? "its disk hangs" : "no majority records its entries";
+      enterElection.invoke(agent, false, "the leader steps down: " + why);
     } else {
       abandonElection("no majority follows its winner");
     }
@@ -117,6 +125,13 @@ final class ElectionControl {
   /** When this leader last sent its commit position, or this follower last received one. */
   long lastHeartbeatNs() throws IllegalAccessException {
     return lastHeartbeat.getLong(agent);
+  }
+
+  /** Whether this leader's log has grown since the last call. */
+  boolean hasAppended() throws IllegalAccessException {
+    final long before = appended;
+    appended = publication.get(publisher) instanceof Publication log ? log.position() : 0;
+    return appended != before;
   }
 
   long logTerm() {

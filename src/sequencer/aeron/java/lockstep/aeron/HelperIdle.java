@@ -11,20 +11,30 @@ import org.agrona.concurrent.IdleStrategy;
  */
 final class HelperIdle implements IdleStrategy {
   private final LongSupplier pauseNs;
+  private final Runnable afterWork;
   private volatile Thread sleeper;
 
   HelperIdle(final LongSupplier pauseNs) {
+    this(pauseNs, () -> {});
+  }
+
+  HelperIdle(final LongSupplier pauseNs, final Runnable afterWork) {
     this.pauseNs = pauseNs;
+    this.afterWork = afterWork;
   }
 
   void wake() {
-    LockSupport.unpark(sleeper);
+    if (sleeper != Thread.currentThread()) {
+      LockSupport.unpark(sleeper);
+    }
   }
 
   @Override
   public void idle(final int workCount) {
     if (workCount <= 0) {
       idle();
+    } else {
+      afterWork.run();
     }
   }
 

@@ -1,7 +1,7 @@
 package lockstep.aeron;
 
-import io.aeron.archive.Archive;
 import io.aeron.driver.MediaDriver;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
@@ -13,26 +13,27 @@ final class IoCycles {
   // A lone packet causes work in fewer consecutive duty cycles than this.
   private static final int BUSY_CYCLES = 4;
   private static final int MAX_CYCLES_PER_RUN = 8;
-  // A duty cycle may sync to a slow disk, and the heartbeats must not wait for several syncs.
+  // A duty cycle may wait for a slow disk, and the heartbeats must not wait for several of those.
   private static final long MAX_RUN_NS = 1_000_000;
 
   private final AgentInvoker driver;
   private final DriverSockets sockets;
   private final DriverTurns driverTurns;
-  private final AgentInvoker archive;
+  private final IntSupplier cycle;
   private final SetupRetries setupRetries;
   private int cyclesWithWork; // consecutive, up to BUSY_CYCLES
 
+  /** `cycle` runs `driverTurns`, and returns the work count, or -1 if the archive has stopped. */
   IoCycles(
       final MediaDriver driver,
       final DriverSockets sockets,
       final DriverTurns driverTurns,
-      final Archive archive)
+      final IntSupplier cycle)
       throws ReflectiveOperationException {
     this.driver = driver.sharedAgentInvoker();
     this.sockets = sockets;
     this.driverTurns = driverTurns;
-    this.archive = archive.invoker();
+    this.cycle = cycle;
     setupRetries = new SetupRetries(driver);
   }
 
@@ -64,9 +65,9 @@ final class IoCycles {
       }
       QuietSockets.readable = Natives.readablePorts();
       driverTurns.begin(isBusy() && QuietSockets.readable != 0);
-      final int work = archive.invoke();
+      final int work = cycle.getAsInt();
       sockets.reportNew();
-      if (driver.isClosed() || archive.isClosed()) {
+      if (driver.isClosed() || work < 0) {
         Natives.report("the media driver or the archive has stopped", true);
       }
       return work;

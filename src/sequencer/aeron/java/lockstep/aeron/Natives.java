@@ -28,6 +28,9 @@ final class Natives {
   /** I/O thread (media driver and archive): called once when the thread starts. */
   static native void onIoThread();
 
+  /** Called once by each of the ArchiveThreads when it starts. */
+  static native void onArchiveThread();
+
   /** Any thread: signals that the driver or the archive has work. */
   static native void wakeIo();
 

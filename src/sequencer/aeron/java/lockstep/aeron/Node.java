@@ -34,7 +34,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 final class Node {
   private static final long RESOLVER_PAUSE_NS = 1_000_000_000;
-  // The pauses of the thread of the service's Aeron client.
+  // The pauses of the thread of the service's Aeron client, and of the ArchiveThreads.
   private static final long CLIENT_PAUSE_NS = 100_000_000;
   private static final long CLIENT_PAUSE_IN_ELECTION_NS = 500_000;
   private static final long CLIENT_PAUSE_AT_START_NS = 2_000_000;
@@ -56,12 +56,14 @@ final class Node {
   private static final int NEWEST_TERM = 80;
   private static final int HEARTBEAT_AGE = 88;
   private static final int NAKS = 96;
-  private static final int BLOCK_BYTES = 104;
+  private static final int IS_OUTRUN = 104;
+  private static final int BLOCK_BYTES = 112;
 
   private static MediaDriver driver;
   private static AtomicCounter naks;
   private static IoCycles io;
   private static Archive archive;
+  private static ArchiveThreads archiveThreads; // null: the archive does not sync
   private static ClusteredServiceContainer container;
   private static ConsensusModule module;
   private static AgentInvoker consensus;
@@ -205,8 +207,21 @@ final class Node {
                 .asyncExecutorIdleStrategy(resolver));
     naks = driver.context().systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
     final DriverTurns driverTurns = new DriverTurns(driver, resolver);
-    archive = Archive.launch(Contexts.archive(settings, driverTurns, errors("archive")));
-    io = new IoCycles(driver, sockets, driverTurns, archive);
+    if (settings.integer("file.sync") == 0) {
+      archive = Archive.launch(Contexts.archive(settings, driverTurns, errors("archive")));
+      final AgentInvoker cycles = archive.invoker();
+      startIo(
+          new IoCycles(driver, sockets, driverTurns, () -> cycles.isClosed() ? -1 : cycles.invoke()));
+    } else {
+      archiveThreads =
+          new ArchiveThreads(driverTurns, settings.integer("log.port"), Node::clientPauseNs);
+      startIo(new IoCycles(driver, sockets, driverTurns, archiveThreads::runCycle));
+      archive = archiveThreads.launch(settings, errors("archive"));
+    }
+  }
+
+  private static void startIo(final IoCycles cycles) {
+    io = cycles;
     ioThread = new Thread(Node::ioLoop, "aeron-io");
     ioThread.setDaemon(true);
     ioThread.start();
@@ -230,6 +245,9 @@ final class Node {
 
   /** Runs the driver and the archive, or wakes their thread. True: they have done some work. */
   static boolean advanceIo() {
+    if (archiveThreads != null) {
+      archiveThreads.wake();
+    }
     if (Thread.currentThread() == ioThread) {
       return runIo() > 0;
     }
@@ -352,6 +370,9 @@ final class Node {
     if (consensus.isClosed()) {
       return -1;
     }
+    if (archiveThreads != null && (control.hasAppended() || isElecting)) {
+      archiveThreads.wakeRecorder();
+    }
     final ConsensusModule.Context context = module.context();
     final long role = context.clusterNodeRoleCounter().get();
     final boolean hasElection =
@@ -407,6 +428,7 @@ final class Node {
     block.putLong(LOG_POSITION, control.logPosition());
     block.putLong(HEARTBEAT_AGE, logTime.timeNanos() - control.lastHeartbeatNs());
     block.putLong(NAKS, naks.get());
+    block.putLong(IS_OUTRUN, leads && rules.hasMajorityBeyond(control.logPosition()) ? 1 : 0);
     if (hadElection || hasElection) {
       block.putLong(LOG_TERM, control.logTerm());
       block.putLong(NEWEST_TERM, control.newestTerm());
@@ -453,6 +475,9 @@ final class Node {
     final long until = System.nanoTime() + lingerNs;
     while (System.nanoTime() < until) {
       LockSupport.parkNanos(1_000_000);
+    }
+    if (archiveThreads != null) {
+      archiveThreads.close();
     }
     stopping = true;
     try {

@@ -33,7 +33,7 @@ final class QuietSockets {
         .sendChannelEndpointSupplier(Sending::new);
   }
 
-  private static boolean isReadable(final int port) {
+  static boolean isReadable(final int port) {
     for (long ports = readable; ports != 0; ports >>>= PORT_BITS) {
       if ((ports & 0xFFFF) == port) {
         return true;

@@ -109,6 +109,15 @@ final class RaftRules implements FragmentHandler {
     return term > floorTerm || (term == floorTerm && position >= floorPosition);
   }
 
+  /** Whether the members that have recorded more than this position are a majority. */
+  boolean hasMajorityBeyond(final long recorded) {
+    int count = 0;
+    for (final ClusterMember member : members) {
+      count += member.logPosition() > recorded ? 1 : 0;
+    }
+    return count > members.length / 2;
+  }
+
   private long newestTerm() {
     return context.nodeStateFile().candidateTerm().candidateTermId();
   }
