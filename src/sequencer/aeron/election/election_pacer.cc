@@ -21,7 +21,7 @@ constexpr std::int64_t kTimeoutsPerSync = 2;
 }  // namespace
 
 std::int64_t ElectionPacer::HeartbeatTimeoutNs() const {
-  return timeouts_.heartbeat_timeout_ns * backoff_;
+  return std::max(timeouts_.heartbeat_timeout_ns * backoff_, slowness_.TimeoutNs());
 }
 
 std::int64_t ElectionPacer::StepTimeoutNs() const {
@@ -32,6 +32,7 @@ std::int64_t ElectionPacer::StepTimeoutNs() const {
 }
 
 void ElectionPacer::OnExit(std::int32_t member, std::int64_t now_ns) {
+  slowness_.OnExit(member);
   if (last_.election == kAeronElectionClosed && member == last_.leader) {
     exited_leader_ = member;
     exited_ns_ = now_ns;
@@ -108,6 +109,7 @@ void ElectionPacer::Yield(std::int64_t now_ns) {
 
 void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
   WatchLeader(block, now_ns);
+  WatchSlowness(block, now_ns);
   AdjustBackoff(block, now_ns);
   MeasureCommitGap(block, now_ns);
   WatchLoss(block, now_ns);
@@ -121,6 +123,22 @@ void ElectionPacer::MeasureCommitGap(const AeronBlock& block, std::int64_t now_n
   } else if (block.commit_position != last_.commit_position) {
     commit_gap_ns_ = now_ns - committed_ns_.value_or(now_ns);
     committed_ns_ = now_ns;
+  }
+}
+
+void ElectionPacer::WatchSlowness(const AeronBlock& block, std::int64_t now_ns) {
+  slowness_.Forget(now_ns);
+  if (last_.election != kAeronElectionClosed || exited_leader_ >= 0) {
+    return;
+  }
+  if (block.election != kAeronElectionClosed) {
+    // A leader that shuts down sends heartbeats until the end.
+    if (last_.role == kAeronLeaderRole ||
+        block.heartbeat_age_ns >= timeouts_.heartbeat_timeout_ns) {
+      slowness_.OnSilence(last_.leader, now_ns);
+    }
+  } else if (block.heartbeat_age_ns < last_.heartbeat_age_ns) {
+    slowness_.OnHeartbeat(last_.heartbeat_age_ns - LeaderIntervalNs(), now_ns);
   }
 }
 

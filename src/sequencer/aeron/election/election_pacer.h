@@ -5,7 +5,7 @@
 //   The silence must outlast the others' election: with the longest log, it would veto them all.
 // - A leader whose own disk holds up a majority steps down after two heartbeat time-outs.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
-//   terms are short, and halve again while a term lasts.
+//   terms are short, and halve again while a term lasts. SlownessMemory keeps them high for longer.
 // - If the leader's process has exited, it holds no lease, so the election starts early. A heartbeat
 //   must still be half an interval overdue, so that a wrong report cannot end a healthy term.
 // - A follower whose whole log is committed sends fewer heartbeats, because they would be half of an
@@ -21,6 +21,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "sequencer/aeron/election/slowness_memory.h"
 #include "sequencer/aeron/jvm/aeron_natives.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
 
@@ -67,11 +68,13 @@ class ElectionPacer {
   void Yield(std::int64_t now_ns);
   void SetHeartbeats(AeronTurn& turn) const;
   void MeasureCommitGap(const AeronBlock& block, std::int64_t now_ns);
+  void WatchSlowness(const AeronBlock& block, std::int64_t now_ns);
   void WatchLoss(const AeronBlock& block, std::int64_t now_ns);
   void WatchLeader(const AeronBlock& block, std::int64_t now_ns);
   void AdjustBackoff(const AeronBlock& block, std::int64_t now_ns);
 
   const AeronTimeouts timeouts_;
+  SlownessMemory slowness_{timeouts_.heartbeat_timeout_ns};
   AeronBlock last_;
   bool is_slow_start_ = false;
   std::int64_t round_trip_ns_ = 0;

@@ -122,6 +122,33 @@ TEST_F(ElectionPacerTest, TimeoutsGrowWhileElectionsFailAndShrinkAgain) {
   }
 }
 
+TEST_F(ElectionPacerTest, RemembersLateHeartbeatsForAMinute) {
+  const AeronBlock follows{.election = kAeronElectionClosed};
+  const auto timeout_after_gap = [&](std::int64_t gap_ms) {
+    CycleAfter(0, {.election = kAeronElectionClosed, .heartbeat_age_ns = gap_ms * kNsPerMs});
+    return CycleAfter(0, follows).heartbeat_timeout_ns / kNsPerMs;
+  };
+  EXPECT_EQ(timeout_after_gap(60), 150);
+  EXPECT_EQ(timeout_after_gap(95), 240);
+  EXPECT_EQ(timeout_after_gap(230), 300);
+  CycleAfter(SlownessMemory::kMemoryNs - 1, follows);
+  EXPECT_EQ(timeout_after_gap(15), 300);
+  EXPECT_EQ(CycleAfter(1, follows).heartbeat_timeout_ns, 150 * kNsPerMs);
+}
+
+TEST_F(ElectionPacerTest, RemembersLeadersThatFellSilentButDidNotExit) {
+  const AeronBlock follows{.election = kAeronElectionClosed, .leader = 2};
+  CycleAfter(0, follows);
+  for (const std::int64_t expected_ms : {150, 300, 600, 1'200, 1'200}) {
+    CycleAfter(15 * kNsPerSecond,
+               {.election = kAeronElectionCanvass, .heartbeat_age_ns = kNsPerSecond});
+    EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, expected_ms * kNsPerMs);
+  }
+  EXPECT_EQ(CycleAfter(SlownessMemory::kMemoryNs, follows).heartbeat_timeout_ns, 600 * kNsPerMs);
+  pacer_.OnExit(2, now_ns_);
+  EXPECT_EQ(CycleAfter(kNsPerSecond, follows).heartbeat_timeout_ns, 300 * kNsPerMs);
+}
+
 TEST_F(ElectionPacerTest, OnlyAFollowerWithNothingToCommitSendsFewerHeartbeats) {
   AeronBlock follows{.election = kAeronElectionClosed, .commit_position = 64, .log_position = 96};
   const AeronTurn usual = CycleAfter(0, follows);
