@@ -100,5 +100,7 @@ inline constexpr std::uint32_t kRulesOfExpiringReceipts = 9;
 inline constexpr std::uint32_t kRulesOfAuditArchives = 9;
 // A loss starts a timeline, and a cluster remembers the funds that have crossed to and from others.
 inline constexpr std::uint32_t kRulesOfTimelines = 9;
+// Each member takes its own snapshots. An older build takes only those that its leader logs.
+inline constexpr std::uint32_t kRulesOfOwnSnapshots = 9;
 
 }  // namespace lockstep

@@ -45,6 +45,18 @@ void SnapshotKeeper::Stop() {
   thread_.join();
 }
 
+void SnapshotKeeper::Abandon(const std::function<void()>& interrupt) {
+  std::unique_lock lock(mutex_);
+  is_abandoned_ = true;
+  if (child_ > 0) {
+    kill(child_, SIGKILL);
+  }
+  interrupt();
+  changed_.notify_all();
+  changed_.wait(lock, [this] { return !busy_; });
+  is_abandoned_ = false;
+}
+
 Status SnapshotKeeper::Take(const StateMachine& state, std::int64_t position, std::int64_t now_ns) {
   {
     const std::lock_guard lock(mutex_);
@@ -82,7 +94,8 @@ Status SnapshotKeeper::Await(const DurabilityGate& gate, std::int64_t position) 
 
 bool SnapshotKeeper::PauseOrStop() {
   std::unique_lock lock(mutex_);
-  return changed_.wait_for(lock, kDurableCheckInterval, [this] { return stopping_; });
+  return changed_.wait_for(lock, kDurableCheckInterval,
+                           [this] { return stopping_ || is_abandoned_; });
 }
 
 Status SnapshotKeeper::Complete(pid_t child, std::int64_t position) {
@@ -128,10 +141,11 @@ void SnapshotKeeper::Run() {
     lock.unlock();
     const Status status = Complete(child, position);
     lock.lock();
-    if (!status.ok() && !stopping_) {
+    if (!status.ok() && !stopping_ && !is_abandoned_) {
       warn_("snapshot at position " + std::to_string(position) + ": " + status.message());
     }
     busy_ = false;
+    changed_.notify_all();
   }
 }
 

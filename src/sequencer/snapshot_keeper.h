@@ -45,6 +45,9 @@ class SnapshotKeeper {
   void Start(std::int64_t position);
   // Kills a child that is still writing. Idempotent.
   void Stop();
+  // Ends a snapshot in progress, and waits until the next one can be taken. `interrupt` must make a
+  // gate return that is blocking.
+  void Abandon(const std::function<void()>& interrupt);
 
   // Forks a child that writes `state` at `position`. kUnavailable: another snapshot is in progress.
   Status Take(const StateMachine& state, std::int64_t position, std::int64_t now_ns);
@@ -61,7 +64,7 @@ class SnapshotKeeper {
   void Run();
   Status Complete(pid_t child, std::int64_t position);
   Status Await(const DurabilityGate& gate, std::int64_t position);
-  // Sleeps briefly. Returns true if Stop was called.
+  // Sleeps briefly. Returns true if Stop or Abandon was called.
   bool PauseOrStop();
 
   SnapshotStore& store_;
@@ -77,6 +80,7 @@ class SnapshotKeeper {
   pid_t child_ = 0;
   std::int64_t child_position_ = 0;
   bool stopping_ = false;
+  bool is_abandoned_ = false;
   std::thread thread_;
 };
 

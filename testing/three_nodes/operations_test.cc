@@ -86,6 +86,20 @@ TEST_F(ClusterSnapshotsTest, AreTakenWhenTheLogHasGrown) {
   StartWith("log_mib = 1\ninterval_seconds = 86400");
   StartTraders(400);
   AwaitSnapshots(2);
+  EXPECT_TRUE(Await([&] {
+    const auto one = StatusOf(0);
+    const auto other = StatusOf(2);
+    return one && other && one->snapshot != other->snapshot &&
+           one->older_snapshot != other->snapshot && one->snapshot != other->older_snapshot;
+  })) << "each node has its own positions";
+  for (int member = 0; member < kNodes; ++member) {
+    cluster().Kill(member);
+  }
+  ASSERT_TRUE(cluster().StartAll().ok()) << cluster().Tail();
+  for (int member = 0; member < kNodes; ++member) {
+    EXPECT_GT(StatusOf(member).value_or(NodeStatus()).snapshot, 0);
+  }
+  AwaitAcknowledged(50);
   StopAndCompare();
 }
 

@@ -19,6 +19,9 @@ void ClusterRules::Step(std::span<const NodeStatus> peers, bool leads) {
   if (parts_.driver.rules() != 0) {
     LockOutOldBuilds();
   }
+  if (parts_.driver.rules() >= kRulesOfOwnSnapshots) {
+    parts_.sequencer.UseOwnSnapshots();
+  }
   if (parts_.driver.rules() >= kNewestRules) {
     return;
   }

@@ -188,6 +188,7 @@ void AeronConsensus::PublishModuleState() {
   // The winner of an election becomes leader only when a majority follows it.
   const bool leads = block_.role == kAeronLeaderRole && !in_election;
   if (std::exchange(known_leader_, block_.leader) != block_.leader) {
+    snapshots_.schedule().OnLead(options_.clock->MonotonicNs());
     // Scripts follow these lines, so different ones must not count as repeats.
     WriteLog(LogLevel::kInfo, "aeron",
              fmt::format("member {}: {} at position {}, term {}", options_.member,
@@ -221,14 +222,19 @@ void AeronConsensus::PublishModuleState() {
 }
 
 void AeronConsensus::SnapshotIfDue() {
-  if (block_.ready == 0) {
+  if (block_.leader < 0) {
     return;
   }
-  if (!snapshot_requested_.load() &&
-      !snapshots_.schedule().IsDue({.applied_position = service_.applied_position(),
-                                    .applying_ns = service_.applying_ns(),
-                                    .snapshot_position = snapshots_.position(),
-                                    .now_ns = options_.clock->MonotonicNs()})) {
+  const LogProgress log{.applied_position = service_.applied_position(),
+                        .applying_ns = service_.applying_ns(),
+                        .snapshot_position = snapshots_.position(),
+                        .now_ns = options_.clock->MonotonicNs()};
+  const bool takes_own = takes_own_snapshots_.load(std::memory_order_relaxed);
+  const bool is_requested = block_.ready != 0 && snapshot_requested_.load();
+  if (!is_requested && takes_own && snapshots_.schedule().IsOwnDue(log) && !snapshots_.busy()) {
+    snapshots_.RequestOwn();
+  }
+  if (!is_requested && (takes_own || block_.ready == 0 || !snapshots_.schedule().IsDue(log))) {
     return;
   }
   // RequestSnapshot fails while an earlier request is in progress.

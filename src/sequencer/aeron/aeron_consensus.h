@@ -47,6 +47,7 @@ class AeronConsensus final : public AeronConsensusHost {
 
   // ---- any thread ----
   void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
+  void UseOwnSnapshots() { takes_own_snapshots_.store(true); }
   void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
   void ReportExit(std::int32_t member);
   void RequestSnapshot() { snapshot_requested_.store(true); }
@@ -99,6 +100,7 @@ class AeronConsensus final : public AeronConsensusHost {
   std::atomic<std::int64_t> committed_{0};
   std::atomic<std::int64_t> election_state_{kAeronElectionInit};
   std::atomic<std::uint32_t> entry_form_{0};
+  std::atomic<bool> takes_own_snapshots_{false};
   std::atomic<bool> snapshot_requested_{false};
   // The fields of log_state. A reader may mix two duty cycles; the result is still some member's
   // log.

@@ -133,6 +133,7 @@ void AeronSequencer::Leave() {
   leadership_.SetLeader(Leadership::kNoLeader);
   leadership_.Close();
   AeronNode::Leave();
+  snapshots_.AbandonOwn();
   left_ns_ = options_.clock->MonotonicNs();
 }
 

@@ -87,6 +87,8 @@ class AeronSequencer final : public Sequencer {
   // Requires rules above 0 to be active. The entry that activates them already has the newest
   // format.
   void SetEntryForm(std::uint32_t form) { consensus_.SetEntryForm(form); }
+  // From now on, this node logs a snapshot only on request. Requires that all members take their own.
+  void UseOwnSnapshots() { consensus_.UseOwnSnapshots(); }
   // Empty until this node has examined its files.
   [[nodiscard]] std::optional<LogState> log_state() const { return consensus_.log_state(); }
   // The code of Aeron's ElectionState after the last finished duty cycle, for messages.

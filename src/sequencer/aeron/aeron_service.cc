@@ -64,6 +64,7 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
   }
   applying_ns_.store(state_->ApplyingNs(), std::memory_order_relaxed);
   applied_.store(position, std::memory_order_release);
+  snapshots_.TakeOwnIfRequested(*state_, position, applying_ns_);
 }
 
 void AeronService::ExitOnUnreadableEntry(std::int64_t position, const Status& reason) {

@@ -1,5 +1,6 @@
 // A cluster member's snapshots: their files, their schedule and their metrics.
 //
+// A snapshot is either *logged*, and all members stop at its position, or a member's *own*.
 // Threads: see the headings.
 #pragma once
 
@@ -25,17 +26,23 @@ class AeronSnapshots {
   // ---- the thread that starts and stops the node ----
   [[nodiscard]] Status Prepare() { return store_.Prepare(); }
   void Stop() { keeper_.Stop(); }
+  // Call this after the service has stopped, while the archive still runs.
+  void AbandonOwn();
 
   // ---- service thread ----
   // Loads the snapshot at `position` (0: none) into `state`, and removes old snapshots.
   [[nodiscard]] Status Load(std::int64_t position, StateMachine& state);
   // Call this after Load, before the first Take.
   void Start(std::int64_t position);
-  // Forks a child that writes `state`. `applying_ns`: as in LogProgress.
+  // Forks a child that writes `state` for a logged snapshot. `applying_ns`: as in LogProgress.
   [[nodiscard]] Status Take(const StateMachine& state, std::int64_t position,
                             const std::atomic<std::int64_t>& applying_ns);
+  // Call this after each entry.
+  void TakeOwnIfRequested(const StateMachine& state, std::int64_t position,
+                          const std::atomic<std::int64_t>& applying_ns);
 
   // ---- sequencer thread ----
+  void RequestOwn() { is_own_requested_.store(true); }
   [[nodiscard]] SnapshotSchedule& schedule() { return schedule_; }
   // Records whether the consensus module is taking its own part of a snapshot.
   void SetModuleTakesSnapshot(bool takes) {
@@ -54,6 +61,8 @@ class AeronSnapshots {
 
  private:
   [[nodiscard]] Result<bool> MakeLogDurable() const;
+  [[nodiscard]] Status Fork(const StateMachine& state, std::int64_t position,
+                            const std::atomic<std::int64_t>& applying_ns);
 
   const AeronOptions& options_;
   const LogGuard& guard_;
@@ -63,6 +72,8 @@ class AeronSnapshots {
   SnapshotCounters counters_;
   std::int64_t pause_began_ns_ = 0;  // 0: no snapshot is pausing the market
   std::atomic<std::int64_t> older_snapshot_{0};
+  std::atomic<bool> is_own_requested_{false};
+  std::atomic<bool> is_own_{false};          // the newest snapshot
   std::atomic<bool> takes_snapshot_{false};  // the consensus module is taking a snapshot
 };
 

@@ -31,6 +31,9 @@ struct NodeMethods {
   jmethodID rest = nullptr;
   jmethodID append = nullptr;
   jmethodID snapshot = nullptr;
+  jmethodID begin_own_snapshot = nullptr;
+  jmethodID record_own_snapshot = nullptr;
+  jmethodID abandon_own_snapshot = nullptr;
   jmethodID purge = nullptr;
   jmethodID copy_log = nullptr;
   jmethodID leave = nullptr;
@@ -153,6 +156,9 @@ Status FindNode(JNIEnv* env) {
   methods.rest = find("rest", "()V");
   methods.append = find("append", "(JI)J");
   methods.snapshot = find("snapshot", "()Z");
+  methods.begin_own_snapshot = find("beginOwnSnapshot", "()V");
+  methods.record_own_snapshot = find("recordOwnSnapshot", "()V");
+  methods.abandon_own_snapshot = find("abandonOwnSnapshot", "()V");
   methods.purge = find("purge", "(J)J");
   methods.copy_log = find("copyLog", "(Ljava/lang/String;JJ)J");
   methods.leave = find("leave", "()V");
@@ -249,6 +255,27 @@ bool AeronNode::RequestSnapshot() {
   const bool taken = env->CallStaticBooleanMethod(methods.node, methods.snapshot) == JNI_TRUE;
   ReportIfThrown(env);
   return taken;
+}
+
+void AeronNode::BeginOwnSnapshot() {
+  JNIEnv* env = JavaMachine::Env();
+  env->CallStaticVoidMethod(methods.node, methods.begin_own_snapshot);
+  ReportIfThrown(env);
+}
+
+Status AeronNode::RecordOwnSnapshot() {
+  JNIEnv* env = JavaMachine::Env();
+  env->CallStaticVoidMethod(methods.node, methods.record_own_snapshot);
+  const std::string thrown = JavaMachine::TakeException(env);
+  return thrown.empty()
+             ? Status::Ok()
+             : Status(StatusCode::kIoError, "the archive has not recorded it: " + thrown);
+}
+
+void AeronNode::AbandonOwnSnapshot() {
+  JNIEnv* env = JavaMachine::Env();
+  env->CallStaticVoidMethod(methods.node, methods.abandon_own_snapshot);
+  ReportIfThrown(env);
 }
 
 Result<std::int64_t> AeronNode::Purge(std::int64_t position) {

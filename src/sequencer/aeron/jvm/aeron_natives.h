@@ -137,6 +137,10 @@ class AeronNode {
   // Returns a position in the ingress, or one of the constants.
   static std::int64_t Append(std::span<const std::byte> entry);
   static bool RequestSnapshot();
+  // These three construct, record and abandon an OwnSnapshot.java.
+  static void BeginOwnSnapshot();
+  [[nodiscard]] static Status RecordOwnSnapshot();
+  static void AbandonOwnSnapshot();
   // Removes the segments of the log that end before `position`. Returns the new start of the log.
   // Blocks.
   // Threads: any.

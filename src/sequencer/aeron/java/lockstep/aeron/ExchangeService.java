@@ -31,6 +31,10 @@ final class ExchangeService extends QuietService {
   private volatile long term = -1;
   private int leader = -1;
 
+  Cluster cluster() {
+    return cluster;
+  }
+
   long openSession() {
     return openSession;
   }
@@ -128,13 +132,17 @@ final class ExchangeService extends QuietService {
     if (!Natives.takeSnapshot(position)) {
       throw new IllegalStateException("no snapshot was started at position " + position);
     }
-    final UnsafeBuffer record = new UnsafeBuffer(new byte[SNAPSHOT_BYTES]);
-    record.putLong(0, position);
-    record.putLong(Long.BYTES, term);
-    record.putInt(2 * Long.BYTES, leader);
-    while (publication.offer(record) < 0) {
+    while (publication.offer(snapshotRecord()) < 0) {
       cluster.idleStrategy().idle();
     }
+  }
+
+  DirectBuffer snapshotRecord() {
+    final UnsafeBuffer record = new UnsafeBuffer(new byte[SNAPSHOT_BYTES]);
+    record.putLong(0, cluster.logPosition());
+    record.putLong(Long.BYTES, term);
+    record.putInt(2 * Long.BYTES, leader);
+    return record;
   }
 
   @Override

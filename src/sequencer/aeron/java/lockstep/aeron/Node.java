@@ -76,6 +76,7 @@ final class Node {
   private static final HelperIdle clientIdle = new HelperIdle(Node::clientPauseNs);
   private static ExchangeService service;
   private static Ingress ingress;
+  private static volatile OwnSnapshot ownSnapshot; // the newest; null: none yet
   private static Thread ioThread;
   private static volatile boolean stopping;
   private static int memberId;
@@ -416,6 +417,9 @@ final class Node {
     }
     wasReady = ready;
     work += ingress.poll();
+    if (ownSnapshot != null && !hasElection) {
+      ownSnapshot.poll();
+    }
     block.wrap(blockAddress, BLOCK_BYTES);
     block.putLong(ROLE, role);
     block.putLong(ELECTION, context.electionStateCounter().get());
@@ -443,6 +447,18 @@ final class Node {
   /** Requests a snapshot on all nodes. False: the leader cannot take one now. */
   static boolean snapshot() {
     return ClusterControl.ToggleState.SNAPSHOT.toggle(module.context().controlToggleCounter());
+  }
+
+  static void beginOwnSnapshot() {
+    ownSnapshot = new OwnSnapshot(module.context(), service);
+  }
+
+  static void recordOwnSnapshot() throws Exception {
+    ownSnapshot.record();
+  }
+
+  static void abandonOwnSnapshot() {
+    ownSnapshot.abandon();
   }
 
   /** Removes whole segments of the recorded log before this position. Returns the new log start. */
