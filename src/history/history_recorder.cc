@@ -59,6 +59,12 @@ void HistoryRecorder::Ask(std::int64_t log_position,
   writer_.Ask(log_position, std::move(query));
 }
 
+void HistoryRecorder::AskForOrders(std::int64_t log_position,
+                                   std::function<void(const HistoryView&)> query) {
+  tail_.Hurry(log_position);
+  writer_.AskForOrders(log_position, std::move(query));
+}
+
 void HistoryRecorder::ReadOpen(std::int64_t log_position, const OpenQuery& query,
                                std::function<void(OpenPiece)> on_piece) {
   tail_.Hurry(log_position);

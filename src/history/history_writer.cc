@@ -65,6 +65,7 @@ void HistoryWriter::Stop(std::int64_t limit_ns) {
 }
 
 void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback query) {
+  log_position = std::max(log_position, shown_position_.load());
   if (queries_.Add(log_position, query)) {
     waker_.Notify();
   } else {
@@ -72,18 +73,33 @@ void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback quer
   }
 }
 
+void HistoryWriter::AskForOrders(std::int64_t log_position, PendingQueries::Callback query) {
+  if (order_queries_.Add(log_position, query)) {
+    waker_.Notify();
+  } else {
+    Ask(log_position, std::move(query));
+  }
+}
+
 void HistoryWriter::ReadOpen(std::int64_t log_position, const OpenQuery& query,
                              std::function<void(OpenPiece)> on_piece) {
-  Ask(log_position, [this, query, on_piece = std::move(on_piece)](const HistoryView& view) mutable {
-    if (!view.status().ok()) {
-      on_piece({.status = view.status()});
-      return;
-    }
-    RunningScans at_once;  // after Stop, this runs on the caller's thread
-    RunningScans& scans = stopping_.load() ? at_once : scans_;
-    scans.Start(OpenOrderScan(store_, row_writer_.open_orders(), query), std::move(on_piece));
-    at_once.Finish();
-  });
+  PendingQueries::Callback scan =
+      [this, query, on_piece = std::move(on_piece)](const HistoryView& view) mutable {
+        if (!view.status().ok()) {
+          on_piece({.status = view.status()});
+          return;
+        }
+        RunningScans at_once;  // after Stop, this runs on the caller's thread
+        RunningScans& scans = stopping_.load() ? at_once : scans_;
+        scans.Start(OpenOrderScan(store_, row_writer_.open_orders(), query, unwritten_),
+                    std::move(on_piece));
+        at_once.Finish();
+      };
+  if (query.selection == OpenSelection::kLists) {
+    Ask(log_position, std::move(scan));
+  } else {
+    AskForOrders(log_position, std::move(scan));
+  }
 }
 
 void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
@@ -183,6 +199,7 @@ bool HistoryWriter::DoWork() {
   if (!IsRetrying()) {
     worked = ProcessEvents();
   }
+  worked = RunOrderQueries() || worked;
   if (!IsRetrying()) {
     Status status = store_.Problem();  // check it even if there is nothing to write
     if (status.ok() && IsWriteDue()) {
@@ -296,6 +313,33 @@ bool HistoryWriter::MustSync() const {
          stored_position() > durable_position_.load();
 }
 
+std::int64_t HistoryWriter::OrderQueryLimit() const {
+  if (IsRetrying() || HasStoppedRecording()) {
+    return INT64_MAX;
+  }
+  return row_writer_.in_entry() ? stored_position() : row_writer_.folded_position();
+}
+
+bool HistoryWriter::RunOrderQueries() {
+  const std::int64_t until_ns = clock_.MonotonicNs() + kQuerySliceNs;
+  bool worked = false;
+  while (auto waiting = order_queries_.Take(OrderQueryLimit())) {
+    worked = true;
+    unwritten_ = HasProblem() ? nullptr : row_writer_.ReadUnwritten();
+    if (unwritten_ == nullptr) {
+      Ask(waiting->log_position, std::move(waiting->query));
+      continue;
+    }
+    shown_position_ = row_writer_.folded_position();
+    RunQuery(*waiting);
+    unwritten_ = nullptr;
+    if (clock_.MonotonicNs() >= until_ns) {
+      break;
+    }
+  }
+  return worked;
+}
+
 bool HistoryWriter::RunQueries() {
   const std::int64_t until_ns = clock_.MonotonicNs() + kQuerySliceNs;
   const bool cannot_wait = IsRetrying() || HasStoppedRecording();
@@ -316,7 +360,7 @@ bool HistoryWriter::RunQueries() {
 
 void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
   Status status;
-  if (waiting.log_position > stored_position()) {
+  if (unwritten_ == nullptr && waiting.log_position > stored_position()) {
     const Status problem = Problem();
     status = {StatusCode::kUnavailable, "history has not reached position " +
                                             std::to_string(waiting.log_position) + ": " +
@@ -326,7 +370,7 @@ void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
   }
   const StoredBooks books(store_, row_writer_.reference(), stored_position());
   waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status), &books,
-                          &row_writer_.fundings()));
+                          &row_writer_.fundings(), unwritten_));
 }
 
 void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {
@@ -366,7 +410,7 @@ void HistoryWriter::Sleep() {
     wake_on_push = false;
   } else if (row_writer_.HasPending()) {
     // While events flow and no query waits for them, polling saves a wake-up for each.
-    wake_on_push = !saw_events_ || queries_.size() != 0;
+    wake_on_push = !saw_events_ || pending_queries() != 0;
     limit_ns = wake_on_push ? RowWriter::kMaxPendingNs : kPollIntervalNs;
   }
   saw_events_ = false;
@@ -375,6 +419,7 @@ void HistoryWriter::Sleep() {
   const bool cannot_wait = IsRetrying() || HasStoppedRecording();
   const bool has_work = (wake_on_push && !backlog_.Empty()) ||
                         queries_.HasUpTo(cannot_wait ? INT64_MAX : stored_position()) ||
+                        order_queries_.HasUpTo(OrderQueryLimit()) ||
                         (!IsRetrying() && (MustSync() || IsWriteDue()));
   if (!has_work && !stopping_.load()) {
     waker_.Wait(limit_ns);
@@ -404,6 +449,11 @@ void HistoryWriter::Finish() {
     OnWriteFailure(status);
   }
   scans_.Finish();
+  while (!order_queries_.CloseIfEmpty()) {
+    while (auto waiting = order_queries_.Take(INT64_MAX)) {
+      Ask(waiting->log_position, std::move(waiting->query));
+    }
+  }
   while (!queries_.CloseIfEmpty()) {
     while (const auto waiting = queries_.Take(INT64_MAX)) {
       RunQuery(*waiting);

@@ -1,9 +1,10 @@
 // Stores the backlog and runs queries, both on the history thread. A query therefore sees a stable
 // state and needs no lock.
 //
-// One database write covers many log entries. It happens after 250 ms, when there are enough rows to
-// fill a file, or when a query needs entries that are not stored yet. It holds whole entries and
-// the log position of the last one, so that each entry is stored exactly once.
+// One database write covers many log entries. It happens when the batch is old or large enough, or
+// when a query needs entries that are not stored yet. Queries for single or open orders read the
+// batch instead. A write holds whole entries and the log position of the last one, so that each
+// entry is stored exactly once.
 // Loading a snapshot that is newer than the stored log position leaves a gap. The writer reports
 // the gap, records it in the store and skips it.
 //
@@ -68,6 +69,8 @@ class HistoryWriter {
 
   // See History::Ask. After Stop, the query runs immediately on the caller's thread.
   void Ask(std::int64_t log_position, PendingQueries::Callback query);
+  // See History::AskForOrders.
+  void AskForOrders(std::int64_t log_position, PendingQueries::Callback query);
   // See History::ReadOpen.
   void ReadOpen(std::int64_t log_position, const OpenQuery& query,
                 std::function<void(OpenPiece)> on_piece);
@@ -92,7 +95,9 @@ class HistoryWriter {
   // The number of commands in the entries that were turned into rows.
   [[nodiscard]] std::uint64_t commands() const { return row_writer_.commands(); }
   [[nodiscard]] std::uint64_t rows_stored() const { return row_writer_.rows_stored(); }
-  [[nodiscard]] std::size_t pending_queries() const { return queries_.size(); }
+  [[nodiscard]] std::size_t pending_queries() const {
+    return queries_.size() + order_queries_.size();
+  }
   // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
   [[nodiscard]] bool HasProblem() const { return lost_.load() || has_write_failure_.load(); }
@@ -107,6 +112,10 @@ class HistoryWriter {
   bool ProcessEvents();
   [[nodiscard]] bool NextBlock();
   [[nodiscard]] bool IsWriteDue() const;
+  // Runs them on the unwritten batch or, if that is impossible, moves them to the other queries.
+  bool RunOrderQueries();
+  // The log position up to which RunOrderQueries has work now.
+  [[nodiscard]] std::int64_t OrderQueryLimit() const;
   bool RunQueries();
   void RunQuery(const PendingQueries::Waiting& waiting);
   // `took_ns`: duration of the failed attempt.
@@ -131,6 +140,9 @@ class HistoryWriter {
   HistoryTrail trail_;
   RowWriter row_writer_;
   PendingQueries queries_;
+  PendingQueries order_queries_;
+  // The newest unwritten entry that a query has seen. No later query may see less.
+  std::atomic<std::int64_t> shown_position_{0};
   Waker waker_;
   std::thread thread_;
   std::atomic<bool> stopping_{false};
@@ -149,6 +161,7 @@ class HistoryWriter {
 
   // Used only by the history thread:
   RunningScans scans_;
+  UnwrittenOrders* unwritten_ = nullptr;  // set while a query runs on them
   std::vector<std::byte> block_;
   std::size_t block_offset_ = 0;
   std::int64_t retry_ns_ = 0;  // time of the next attempt; 0: the last write succeeded

@@ -29,8 +29,10 @@
 namespace lockstep {
 namespace {
 
-// If events arrive fast enough to fill a file, the batch waits for that, but only for a few seconds.
-constexpr std::int64_t kMaxBatchingNs = 3'000 * kNsPerMs;
+// If events arrive fast enough for a file, the batch waits this long. An order that ends meanwhile
+// is written once. Queries wait during a write, so a batch that they read stays smaller.
+constexpr std::int64_t kMaxBatchingNs = 20 * kNsPerSecond;
+constexpr std::int64_t kMaxReadBatchingNs = 3 * kNsPerSecond;
 // A batch is ingested as a file if packing leaves at least this fraction of rows_per_file. A smaller
 // file would cause more compaction than the memtable costs.
 constexpr std::size_t kFileFraction = 8;
@@ -116,6 +118,7 @@ Status RowWriter::RollBackTo(std::int64_t log_position) {
   open_ = std::move(open);
   in_entry_ = false;
   rows_.Clear();
+  unwritten_.Clear();
   batch_finished_ = false;
   is_open_ahead_ = false;
   folded_position_ = log_position;
@@ -241,7 +244,9 @@ Status RowWriter::OnMigrationReport(std::span<const std::byte> event) {
 }
 
 void RowWriter::OnBatchEnd(std::span<const std::byte> event) {
-  in_entry_ = false;
+  if (std::exchange(in_entry_, false)) {
+    grown_ns_ = clock_.MonotonicNs();
+  }
   // A symbol that migrates here is defined within an entry, not by a snapshot.
   auto batch = Decode<sbe::BatchEnd>(event);
   const bool is_snapshot = image_position_ != batch.position() || batch.commandCount() == 0;
@@ -265,9 +270,19 @@ void RowWriter::RecordGap() {
 
 bool RowWriter::HasWaitedEnough() const {
   const std::int64_t waited_ns = WaitedNs();
-  const bool is_filling_fast = static_cast<std::int64_t>(rows_.size()) * kMaxBatchingNs >=
-                               static_cast<std::int64_t>(rows_per_file_) * waited_ns;
-  return waited_ns >= kMaxBatchingNs || (waited_ns >= kMaxPendingNs && !is_filling_fast);
+  const std::int64_t max_ns = unwritten_.was_read() ? kMaxReadBatchingNs : kMaxBatchingNs;
+  if (waited_ns < kMaxPendingNs || waited_ns >= max_ns) {
+    return waited_ns >= max_ns;
+  }
+  const bool is_filling_fast =
+      static_cast<std::int64_t>(ExpectedRows()) * max_ns >=
+      static_cast<std::int64_t>(rows_per_file_ / kFileFraction) * waited_ns;
+  return !is_filling_fast || clock_.MonotonicNs() - grown_ns_ >= kMaxPendingNs;
+}
+
+UnwrittenOrders* RowWriter::ReadUnwritten() {
+  const bool is_readable = !in_entry_ && !batch_finished_ && !is_open_ahead_ && !HasMigration();
+  return is_readable && unwritten_.CatchUp() ? &unwritten_ : nullptr;
 }
 
 void RowWriter::FinishOrders() {
@@ -303,6 +318,7 @@ Status RowWriter::WritePending() {
   LOCKSTEP_RETURN_IF_ERROR(as_file ? store_.WriteFile(rows_) : store_.Write(rows_));
   rows_stored_ += finished_rows_;
   rows_.Clear();
+  unwritten_.Clear();
   batch_finished_ = false;
   is_open_ahead_ = false;
   stored_position_ = folded_position_;

@@ -21,6 +21,7 @@
 #include "base/time_units.h"
 #include "history/api/funding_index.h"
 #include "history/api/history.h"
+#include "history/batch_orders.h"
 #include "history/completeness.h"
 #include "history/folds/contract_fold.h"
 #include "history/folds/ledger_fold.h"
@@ -72,11 +73,12 @@ class RowWriter {
     return exports_.Next(symbol, after, stored_position_.load());
   }
 
+  // Returns null if the batch must be written before a query can see its orders. The result is valid
+  // until the next event.
+  [[nodiscard]] UnwrittenOrders* ReadUnwritten();
+
   [[nodiscard]] bool HasPending() const { return folded_position_ > stored_position_.load(); }
-  // A changed order usually gives two rows.
-  [[nodiscard]] bool FillsFile() const {
-    return rows_.size() + 2 * orders_.changed() >= rows_per_file_;
-  }
+  [[nodiscard]] bool FillsFile() const { return ExpectedRows() >= rows_per_file_; }
   // The age of the batch. Requires HasPending.
   [[nodiscard]] std::int64_t WaitedNs() const { return clock_.MonotonicNs() - pending_since_ns_; }
   [[nodiscard]] bool HasWaitedEnough() const;
@@ -98,6 +100,8 @@ class RowWriter {
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
 
  private:
+  // A changed order usually gives two rows.
+  [[nodiscard]] std::size_t ExpectedRows() const { return rows_.size() + 2 * orders_.changed(); }
   [[nodiscard]] Status OnReport(std::span<const std::byte> event);
   [[nodiscard]] Status OnMigrationReport(std::span<const std::byte> event);
   void OnDefinition(std::span<const std::byte> event);
@@ -129,6 +133,7 @@ class RowWriter {
   std::atomic<std::uint64_t> commands_{0};
 
   RowBatch rows_;
+  BatchOrders unwritten_{rows_, orders_};
   std::size_t finished_rows_ = 0;  // size of the finished batch before packing
   bool batch_finished_ = false;    // the batch is complete, but the disk has not accepted it yet
   bool is_open_ahead_ = false;     // open_ already includes rows_, which are not in the store yet
@@ -137,6 +142,7 @@ class RowWriter {
   std::int64_t folded_ns_ = 0;        // engine time of that entry
   std::int64_t image_position_ = 0;   // log position of the loaded snapshot; 0: none
   std::int64_t pending_since_ns_ = 0;
+  std::int64_t grown_ns_ = 0;  // when an entry last added to the batch
 };
 
 }  // namespace lockstep

@@ -133,6 +133,36 @@ void ExpectSameCandles(const HistoryView& view, const NaiveHistory& naive, std::
   }
 }
 
+void ExpectSameOrders(History& history, std::int64_t position, const NaiveHistory& naive) {
+  std::map<AccountId, std::vector<StoredOrder>> open;
+  const auto compared = std::make_shared<std::promise<void>>();
+  history.AskForOrders(position, [&, compared](const HistoryView& view) {
+    ExpectClientIds(view, naive);
+    for (const auto& [key, order] : naive.orders()) {
+      EXPECT_EQ(view.Order(order.account, order.symbol, order.order_id), order);
+      EXPECT_FALSE(view.Order(AccountId(order.account.value() + 1), order.symbol, order.order_id));
+      if (auto& own = open[order.account]; order.is_open) {
+        own.push_back(order);
+      }
+    }
+    EXPECT_TRUE(view.status().ok());
+    compared->set_value();
+  });
+  compared->get_future().wait();
+  for (const auto& [account, expected] : open) {
+    std::vector<StoredOrder> found;
+    const auto read = std::make_shared<std::promise<void>>();
+    history.ReadOpen(position, {.account = account}, [&found, read](const OpenPiece& piece) {
+      found.insert(found.end(), piece.orders.begin(), piece.orders.end());
+      if (piece.max_remaining == 0) {
+        read->set_value();
+      }
+    });
+    read->get_future().wait();
+    EXPECT_EQ(found, expected);
+  }
+}
+
 void QueryAndWait(History& history, std::int64_t position,
                   const std::function<void(const HistoryView&)>& query) {
   auto done = std::make_shared<std::promise<void>>();

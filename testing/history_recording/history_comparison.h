@@ -13,6 +13,8 @@ namespace lockstep {
 
 // Compares every field of every row in all tables.
 void ExpectSameRows(const HistoryView& view, const NaiveHistory& naive);
+// Compares the results of AskForOrders and ReadOpen.
+void ExpectSameOrders(History& history, std::int64_t position, const NaiveHistory& naive);
 // Compares the candles up to `now_ns` for all symbols and intervals.
 void ExpectSameCandles(const HistoryView& view, const NaiveHistory& naive, std::int64_t now_ns);
 void ExpectSameCandles(const std::vector<Candle>& candles, const std::vector<Candle>& expected);

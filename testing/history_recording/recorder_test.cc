@@ -51,6 +51,24 @@ void RecorderTest::StoreAndCompare(const HistoryOptions& options) {
 
 TEST_F(RecorderTest, StoresEverything) { StoreAndCompare(Options()); }
 
+TEST_F(RecorderTest, FindsOrdersWithoutWritingThem) {
+  HistoryMarket market(2);
+  auto recorder = Open(market, Options());
+  market.SetUp();
+  market.Lead();
+  int unwritten = 0;
+  for (int i = 1; i <= 100; ++i) {
+    market.ApplyRandomEntry(10);
+    ExpectSameOrders(*recorder, market.position(), market.naive());
+    unwritten += recorder->stored_position() < market.position() ? 1 : 0;
+    if (i % 20 == 0) {  // a client that has seen a filled order must find its fills
+      QueryAndWait(*recorder, 0,
+                   [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
+    }
+  }
+  EXPECT_GT(unwritten, 0);
+}
+
 TEST_F(RecorderTest, StoresEverythingInRowFiles) {
   HistoryOptions options = Options();
   options.rows_per_file = 1;

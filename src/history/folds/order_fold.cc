@@ -1,5 +1,6 @@
 #include "history/folds/order_fold.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "base/strong_id.h"
@@ -76,6 +77,7 @@ std::uint32_t OrderFold::Find(sbe::ExecutionReport& report) {
     return index;
   }
   unused_.pop_back();
+  unsorted_.push_back(index);
   auto& [order, is_new, is_used] = changed_[index];
   order.account = AccountId(header.account());
   order.symbol = SymbolId(header.symbol());
@@ -136,6 +138,31 @@ bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes&
   return is_new;
 }
 
+const StoredOrder* OrderFold::FindChanged(SymbolId symbol, OrderId order_id) const {
+  const auto index = index_.Find({order_id.value(), symbol.value()});
+  return index ? &changed_[*index].order : nullptr;
+}
+
+std::vector<StoredOrder> OrderFold::ChangedOf(AccountId account, std::optional<SymbolId> symbol) {
+  for (const std::uint32_t index : unsorted_) {
+    by_account_[changed_[index].order.account.value()].push_back(index);
+  }
+  unsorted_.clear();
+  std::vector<std::uint32_t>& own = by_account_[account.value()];
+  std::erase_if(own, [&](std::uint32_t index) {
+    return !changed_[index].is_used || changed_[index].order.account != account;
+  });
+  std::ranges::sort(own);
+  own.erase(std::ranges::unique(own).begin(), own.end());
+  std::vector<StoredOrder> orders;
+  for (const std::uint32_t index : own) {
+    if (const StoredOrder& order = changed_[index].order; !symbol || order.symbol == *symbol) {
+      orders.push_back(order);
+    }
+  }
+  return orders;
+}
+
 void OrderFold::Finish(RowBatch& rows) {
   for (const auto& [order, is_new, is_used] : changed_) {
     if (!is_used) {
@@ -160,6 +187,8 @@ void OrderFold::Finish(RowBatch& rows) {
   index_.Clear();
   changed_.clear();
   unused_.clear();
+  unsorted_.clear();
+  by_account_.clear();
   if (finished_ns_) {
     finished_ns_ = newest_ns_;
   }

@@ -14,6 +14,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "history/api/history.h"
@@ -38,6 +39,11 @@ class OrderFold {
 
   // The number of orders whose rows wait for Finish.
   [[nodiscard]] std::size_t changed() const { return index_.size(); }
+  // Returns one of those orders, or null.
+  [[nodiscard]] const StoredOrder* FindChanged(SymbolId symbol, OrderId order_id) const;
+  // Returns an account's share of them. Covers all symbols if `symbol` is empty.
+  [[nodiscard]] std::vector<StoredOrder> ChangedOf(AccountId account,
+                                                   std::optional<SymbolId> symbol);
 
  private:
   struct Changed {
@@ -53,7 +59,10 @@ class OrderFold {
   FlatIndex index_;  // of changed_, by order id and symbol
   std::vector<Changed> changed_;
   std::vector<std::uint32_t> unused_;  // indexes of changed_
-  std::int64_t newest_ns_ = 0;         // time of the newest report
+  // Indexes of changed_, some of them outdated. Only ChangedOf sorts them by account.
+  std::vector<std::uint32_t> unsorted_;
+  std::unordered_map<std::uint64_t, std::vector<std::uint32_t>> by_account_;
+  std::int64_t newest_ns_ = 0;  // time of the newest report
   // No stored report is later than this. Empty until the first report after startup.
   std::optional<std::int64_t> finished_ns_;
   std::string value_;  // reused buffer

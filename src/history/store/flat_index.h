@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -27,6 +28,11 @@ class FlatIndex {
       Grow();
     }
     return index;
+  }
+
+  [[nodiscard]] std::optional<std::uint32_t> Find(const Key& key) const {
+    const std::uint32_t index = entries_[PlaceOf(key)].index;
+    return index == kUnused ? std::nullopt : std::optional(index);
   }
 
   // Requires that the key is present.

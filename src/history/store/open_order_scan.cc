@@ -9,6 +9,28 @@
 
 namespace lockstep {
 
+OpenOrderScan::OpenOrderScan(const HistoryStore& store, const OpenOrderIndex& open,
+                             const OpenQuery& query, UnwrittenOrders* unwritten)
+    : store_(store), query_(query), snapshot_(store.TakeSnapshot()), ids_(open.Candidates(query)) {
+  if (unwritten == nullptr) {
+    return;
+  }
+  for (const StoredOrder& order : unwritten->Changed(query.account, query.symbol)) {
+    std::string& row = unwritten_rows_[{order.symbol, order.order_id}];
+    if (order.is_open) {
+      EncodeOrder(order, row);
+    }
+  }
+  std::erase_if(ids_, [this](const auto& id) { return unwritten_rows_.contains(id); });
+  const auto stored = std::ssize(ids_);
+  for (const auto& [id, row] : unwritten_rows_) {
+    if (!row.empty()) {
+      ids_.push_back(id);
+    }
+  }
+  std::ranges::inplace_merge(ids_, ids_.begin() + stored);
+}
+
 OpenPiece OpenOrderScan::Next() {
   OpenPiece piece;
   piece.status = ReadOrders(piece);
@@ -26,14 +48,17 @@ Status OpenOrderScan::ReadOrders(OpenPiece& piece) {
     order.account = query_.account;
     order.symbol = ids_[next_].first;
     order.order_id = ids_[next_].second;
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto found,
-                              store_.Get(HistoryKey::OfOrder(HistoryTable::kOrders, order.account,
-                                                             order.symbol, order.order_id),
-                                         value, snapshot_.get()));
+    const auto unwritten = unwritten_rows_.extract(ids_[next_]);
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto found, unwritten
+                              ? true
+                              : store_.Get(HistoryKey::OfOrder(HistoryTable::kOrders, order.account,
+                                                               order.symbol, order.order_id),
+                                           value, snapshot_.get()));
     if (!found) {
       continue;
     }
-    LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(value, order));
+    LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(unwritten ? unwritten.mapped() : value, order));
     if (!query_.Selects(order)) {
       continue;
     }

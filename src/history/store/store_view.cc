@@ -83,11 +83,16 @@ Value StoreView::ValueOr(Result<Value> result) const {
   return std::move(*result);
 }
 
+bool StoreView::GetNewest(const HistoryKey& key, std::string& value) const {
+  return (unwritten_ != nullptr && unwritten_->Get(key.view(), value)) ||
+         ValueOr(store_.Get(key, value));
+}
+
 std::optional<StoredOrder> StoreView::Order(AccountId account, SymbolId symbol,
                                             OrderId order_id) const {
   std::string value;
   const HistoryKey key = HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, order_id);
-  if (!ValueOr(store_.Get(key, value))) {
+  if (!GetNewest(key, value)) {
     const auto closing = ValueOr(FindClosing(store_, account, symbol, order_id.value()));
     return closing ? std::optional(OrderOfClosing(account, *closing)) : std::nullopt;
   }
@@ -106,7 +111,7 @@ std::optional<StoredOrder> StoreView::OrderByClientId(AccountId account, SymbolI
                                                       std::string_view client_order_id) const {
   std::string value;
   if (client_order_id.empty() || client_order_id.size() > limits::kMaxClientOrderIdBytes ||
-      !ValueOr(store_.Get(HistoryKey::OfClientId(account, symbol, client_order_id), value))) {
+      !GetNewest(HistoryKey::OfClientId(account, symbol, client_order_id), value)) {
     return std::nullopt;
   }
   StoredClientId id;

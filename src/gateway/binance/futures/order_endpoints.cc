@@ -214,7 +214,7 @@ void FuturesOrderEndpoints::OrderStatus(const ApiCall& call, ParameterReader& re
         return order && !order->HasTrigger() && (order->is_open || !only_open) ? order
                                                                                : std::nullopt;
       },
-      FuturesOrderWriter(state_.reference));
+      FuturesOrderWriter(state_.reference), &History::AskForOrders);
 }
 
 void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {

@@ -159,7 +159,7 @@ void OrderIntake::FindEndedOrder() {
   if (context_.services.history == nullptr) {
     return done(OrderLookup{.order = std::nullopt, .is_complete = true});
   }
-  context_.services.history->Ask(
+  context_.services.history->AskForOrders(
       lookup_position_,
       [done, account = context_.logon.account, symbol = step_.symbol, id = step_.order_id,
        client_id = std::string(request_.Text(tag::kClOrdId))](const HistoryView& view) {
