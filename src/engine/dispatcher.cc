@@ -215,9 +215,13 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     outcome->log_position = parts_.state.clock.log_position;
     outcome->command_index = index;
     outcome->template_id = current.context.template_id;
-    if (const Order* const repriced =
-            is_replacement ? RepriceFast(parts_.state, current, parts_.events, command) : nullptr;
-        repriced != nullptr) {
+    const Order* repriced = nullptr;
+    if (is_replacement) {
+      repriced = RepriceFast(parts_.state, current, parts_.events, command);
+    } else if (current.context.template_id == sbe::ReplaceOrder::sbeTemplateId()) {
+      repriced = RepriceByClientId(parts_.state, current, parts_.events, command);
+    }
+    if (repriced != nullptr) {
       RememberReprice(*repriced, *outcome);
     } else {
       current.outcome.reason = Dispatch(command);

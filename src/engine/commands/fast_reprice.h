@@ -1,5 +1,5 @@
 // The fast path for the most frequent command of real markets: an account reprices its own order,
-// names it by id alone, and the new price does not cross the book.
+// names it by one id alone, and the new price does not cross the book.
 //
 // The result equals that of OrderCommands::ReplaceOrder, which has all the rules.
 #pragma once
@@ -18,5 +18,10 @@ namespace lockstep {
 // and changes nothing, if the command needs the general path. Does not set the command's outcome.
 [[gnu::flatten]] const Order* RepriceFast(EngineState& state, CurrentCommand& current,
                                           EventWriter& events, std::span<const std::byte> command);
+// The same for a well-formed ReplaceOrder of any other shape.
+[[gnu::flatten, gnu::noinline]] const Order* RepriceByClientId(EngineState& state,
+                                                               CurrentCommand& current,
+                                                               EventWriter& events,
+                                                               std::span<const std::byte> command);
 
 }  // namespace lockstep

@@ -11,6 +11,7 @@
 #include "engine/commands/command_decoder.h"
 #include "engine/state/order_locks.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
+#include "protocol/client_order_id.h"
 #include "protocol/rules.h"
 #include "protocol/trailing_record.h"
 

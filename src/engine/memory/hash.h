@@ -53,17 +53,22 @@ constexpr std::uint64_t RequestPrefix(std::uint64_t seed, std::uint64_t account,
   return Mix(seed ^ account, request_id_high);
 }
 
+// Not for the digest. The last word overlaps the one before it, which saves a copy of variable length.
 inline std::uint32_t HashOfText(std::uint64_t seed, std::string_view text) {
   std::uint64_t hash = seed;
-  std::size_t at = 0;
-  for (; at + 8 <= text.size(); at += 8) {
-    std::uint64_t word = 0;
-    std::memcpy(&word, text.data() + at, 8);
-    hash = Mix(hash, word);
+  std::uint64_t word = 0;
+  if (text.size() < 8) {
+    for (const char c : text) {
+      word = word << 8U | static_cast<unsigned char>(c);
+    }
+  } else {
+    for (std::size_t at = 0; at + 8 < text.size(); at += 8) {
+      std::memcpy(&word, text.data() + at, 8);
+      hash = Mix(hash, word);
+    }
+    std::memcpy(&word, text.data() + text.size() - 8, 8);
   }
-  std::uint64_t rest = 0;
-  std::memcpy(&rest, text.data() + at, text.size() - at);
-  return static_cast<std::uint32_t>(Mix(hash, rest, text.size()));
+  return static_cast<std::uint32_t>(Mix(hash, word, text.size()));
 }
 
 }  // namespace lockstep

@@ -11,6 +11,7 @@
 #include "engine/migration/handover.h"
 #include "engine/migration/required_rules.h"
 #include "lockstep_sbe/BookAction.h"
+#include "protocol/client_order_id.h"
 
 namespace lockstep {
 namespace {

@@ -86,12 +86,4 @@ struct Replacement {
   bool crosses = false;
 };
 
-inline bool IsWellFormedClientId(std::string_view client_id) {
-  return client_id.size() <= limits::kMaxClientOrderIdBytes &&
-         std::all_of(client_id.begin(), client_id.end(), [](char c) {
-           return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
-                  c == '-' || c == '_' || c == '.' || c == ':' || c == '/';
-         });
-}
-
 }  // namespace lockstep

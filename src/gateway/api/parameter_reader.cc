@@ -9,6 +9,7 @@
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "protocol/client_order_id.h"
 #include "protocol/contracts.h"
 #include "protocol/decimal.h"
 
@@ -28,12 +29,6 @@ bool IsInSymbolRange(std::string_view text) {
   return !text.empty() && text.size() <= 20 && std::ranges::all_of(text, [](char c) {
     return IsUpper(c) || IsDigit(c) || c == '-' || c == '_' || c == '.';
   });
-}
-
-bool IsClientOrderId(std::string_view text) {
-  return text.size() <= limits::kMaxClientOrderIdBytes && std::ranges::all_of(text, [](char c) {
-           return IsAlphanumeric(c) || c == '-' || c == '_' || c == '.' || c == ':' || c == '/';
-         });
 }
 
 // Futures have no error of their own for this, whatever the parameter.
@@ -207,7 +202,7 @@ std::optional<std::string_view> ParameterReader::ClientOrderId(std::string_view 
           .message = "Client order id length should not be more than 36 chars."});
     return std::nullopt;
   }
-  if (text && !IsClientOrderId(*text)) {
+  if (text && !IsWellFormedClientId(*text)) {
     Fail(ErrorKind::kIllegalCharacters, name, kClientOrderIdRange);
     return std::nullopt;
   }

@@ -1,0 +1,30 @@
+// The form of a client order id. Threads: any.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <string_view>
+
+#include "base/ascii.h"
+#include "base/limits.h"
+
+namespace lockstep {
+
+inline constexpr auto kClientIdCharacters = [] {
+  std::array<bool, 256> allowed{};
+  for (std::size_t code = 0; code < allowed.size(); ++code) {
+    const auto c = static_cast<char>(code);
+    allowed[code] = IsAlphanumeric(c) || c == '-' || c == '_' || c == '.' || c == ':' || c == '/';
+  }
+  return allowed;
+}();
+
+// An empty id is well formed.
+[[nodiscard]] inline bool IsWellFormedClientId(std::string_view client_id) {
+  return client_id.size() <= limits::kMaxClientOrderIdBytes &&
+         std::all_of(client_id.begin(), client_id.end(),
+                     [](char c) { return kClientIdCharacters[static_cast<unsigned char>(c)]; });
+}
+
+}  // namespace lockstep
