@@ -25,7 +25,7 @@
 #include "auth/crypto/ed25519.h"
 #include "auth/crypto/hmac.h"
 #include "auth/signed_routes.h"
-#include "base/ascii.h"
+#include "base/byte_scan.h"
 #include "base/strong_id.h"
 #include "net/address_list.h"
 #include "protocol/permissions.h"  // IWYU pragma: export
@@ -70,7 +70,7 @@ inline constexpr std::size_t kMaxApiKeyBytes = 128;
 inline constexpr std::string_view kApiKeyRange = "^[A-Za-z0-9]{1,128}$";
 [[nodiscard]] inline bool IsApiKeyFormat(std::string_view text) {
   return !text.empty() && text.size() <= kMaxApiKeyBytes &&
-         std::ranges::all_of(text, IsAlphanumeric);
+         !HasByte(text, [](auto c) { return (c - '0' > 9) & ((c | 0x20) - 'a' > 25); });
 }
 
 // The bearer of an access token. Find(session) returns the same record until the session ends.

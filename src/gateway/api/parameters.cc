@@ -4,19 +4,14 @@
 #include <utility>
 
 #include "base/ascii.h"
+#include "base/byte_scan.h"
 #include "base/os/text_encoding.h"
 
 namespace lockstep {
 namespace {
 
-// Has no early exit, so that the compiler can vectorise the loop.
 bool IsPlain(std::string_view text) {
-  unsigned found = 0;
-  for (const char c : text) {
-    found |= static_cast<unsigned>(c == '%') | static_cast<unsigned>(c == '+') |
-             (static_cast<unsigned char>(c) & 0x80U);
-  }
-  return found == 0;
+  return !HasByte(text, [](auto c) { return (c == '%') | (c == '+') | (c >= 0x80); });
 }
 
 // Most names differ in length or in the first letter, which saves the memcmp call.

@@ -40,7 +40,8 @@ void AppendNumber(std::string& to, std::uint64_t number) {
 
 bool HasContent(unsigned status) { return status != kHttpNoContent && status != kHttpNotModified; }
 
-void AppendResponseHead(std::string& head, const HttpReply& reply, const ResponseFraming& framing) {
+[[gnu::flatten]] void AppendResponseHead(std::string& head, const HttpReply& reply,
+                                         const ResponseFraming& framing) {
   head += framing.is_http_1_1 ? "HTTP/1.1 " : "HTTP/1.0 ";
   AppendNumber(head, reply.status);
   head += ' ';

@@ -5,6 +5,7 @@
 // client requests them.
 #pragma once
 
+#include <algorithm>
 #include <charconv>
 #include <concepts>
 #include <cstddef>
@@ -12,6 +13,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/byte_scan.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {
@@ -35,15 +37,12 @@ class JsonWriter {
     BeginArray();
   }
 
-  void Key(std::string_view key) {
-    Comma();
-    out_.push_back('"');
-    out_.append(key);
-    out_.append("\":");
-    comma_ = false;
-  }
+  void Key(std::string_view key) { PutPlain(key, true); }
 
   void Value(std::string_view text) {
+    if (IsPlain(text)) {
+      return PutPlain(text, false);
+    }
     Comma();
     AppendQuoted(out_, text);
   }
@@ -148,12 +147,22 @@ class JsonWriter {
     comma_ = true;
   }
   static bool IsPlain(std::string_view text) {
-    unsigned found = 0;
-    for (const char c : text) {
-      found |= static_cast<unsigned>(c == '"') | static_cast<unsigned>(c == '\\') |
-               static_cast<unsigned>(static_cast<unsigned char>(c) < 0x20);
-    }
-    return found == 0;
+    return !HasByte(text, [](auto c) { return (c == '"') | (c == '\\') | (c < 0x20); });
+  }
+  // Appends plain text in quotes, as a key or a value. One append is much cheaper than four.
+  [[gnu::flatten, gnu::noinline]] void PutPlain(std::string_view text, bool is_key) {
+    const std::size_t begin = out_.size();
+    out_.resize_and_overwrite(begin + text.size() + 4, [&](char* data, std::size_t /*size*/) {
+      char* at = data + begin;
+      *at = ',';
+      at += comma_ ? 1 : 0;
+      *at++ = '"';
+      at = std::ranges::copy(text, at).out;
+      *at++ = '"';
+      *at = ':';
+      return static_cast<std::size_t>(at - data) + (is_key ? 1U : 0U);
+    });
+    comma_ = !is_key;
   }
   void Open(char bracket) {
     Comma();
