@@ -1,8 +1,9 @@
-// Starts a local cluster for a benchmark.
+// Starts and watches a local cluster for a benchmark.
 //
 // Threads: one caller.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -19,6 +20,9 @@ class Option;
 
 namespace lockstep {
 
+// What deploy/ gives on Ethernet. Loopback would get larger datagrams.
+inline constexpr const char* kShippedClusterSettings = "file_sync = 1\nmtu = 1408\n";
+
 struct BenchClusterOptions {
   std::string program{};  // empty: the `lockstep` beside this program
   std::string directory{};
@@ -33,6 +37,16 @@ struct BenchClusterOptions {
 // that started, or is null if none did.
 [[nodiscard]] Status StartBenchCluster(const BenchClusterOptions& options,
                                        std::unique_ptr<LocalCluster>& cluster, KeysFile& keys);
+
+// kUnavailable: a node has exited.
+[[nodiscard]] Status CheckNodesRun(const LocalCluster& cluster);
+// Covers every command that has got a response.
+[[nodiscard]] Result<double> CommittedPosition(const LocalCluster& cluster);
+// Waits until this metric has reached `end`. kUnavailable: it has stood still for a minute.
+[[nodiscard]] Status AwaitOnAllNodes(const LocalCluster& cluster, const std::string& metric,
+                                     double end);
+// Since this line of the nodes' output.
+[[nodiscard]] int CountLeaderChanges(const LocalCluster& cluster, std::size_t first_line);
 
 // Adds --program, which lets the same client measure another build.
 CLI::Option* AddProgramOption(CLI::App& command, std::string& program);

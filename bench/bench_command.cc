@@ -16,6 +16,7 @@
 #include "bench/http_bench.h"
 #include "bench/journal_bench.h"
 #include "bench/market_data_bench.h"
+#include "bench/reference_bench.h"
 #include "bench/rest_bench.h"
 #include "bench/restart_bench.h"
 #include "bench/sbe_bench.h"
@@ -46,6 +47,7 @@ void AddBenchCommand(CLI::App& root, int& exit_code) {
   AddMarketDataBench(bench, exit_code);
   AddSbeBench(bench, exit_code);
   AddSdkBench(bench, exit_code);
+  AddReferenceBench(bench, exit_code);
   AddRestBench(bench, exit_code);
   AddRestartBench(bench, exit_code);
   AddHttpBench(bench, exit_code);

@@ -21,15 +21,18 @@
 #include <utility>
 #include <vector>
 
+#include "base/clock.h"
 #include "base/histogram.h"
 #include "base/os/machine_memory.h"
 #include "base/os/posix_file.h"
 #include "base/os/program_folder.h"
 #include "base/os/sync_probe.h"
+#include "base/time_units.h"
 #include "bench/bench_socket.h"
 #include "bench/cpu_time.h"
 #include "bench/open_order_memory.h"
 #include "bench/process_metrics.h"
+#include "bench/reference_load.h"
 #include "bench/rest_load.h"
 #include "bench/signed_orders.h"
 #include "bench/window_load.h"
@@ -42,9 +45,9 @@ namespace {
 
 constexpr std::uint32_t kProbeSymbol = 1;  // BTCUSDT, created by --dev
 constexpr int kSyncs = 500;
-constexpr std::uint64_t kProbeWarmUpOrders = 10'000;  // these fault in memory and files
+constexpr std::uint64_t kBatchedOrders = 10'000;
 constexpr std::size_t kWindow = 1'024;
-constexpr double kSbeSeconds = 4;
+constexpr std::int64_t kSbeFloodNs = 4 * kNsPerSecond;
 constexpr double kRestWarmUpSeconds = 0.5;
 constexpr double kRestSeconds = 5;
 // Requests are signed in advance for this rate, which no machine exceeds through one port.
@@ -205,7 +208,9 @@ class CapacityProbe {
   Status StartExchange() {
     const std::string settings = directory_ + "/exchange.toml";
     std::ofstream(settings) << "[limits]\nweight_per_minute = 0\nrequests_per_5_minutes = 0\n"
-                               "orders_per_10_seconds = 0\norders_per_day = 0\n";
+                               "orders_per_10_seconds = 0\norders_per_day = 0\n"
+                            << ReferenceLoad::kLimits;
+    LOCKSTEP_RETURN_IF_ERROR(reference_->CreateKeys(directory_ + "/data"));
     LOCKSTEP_ASSIGN_OR_RETURN(exchange_,
                               LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data",
                                                    {"--config", settings}));
@@ -214,21 +219,24 @@ class CapacityProbe {
     const std::string& address = exchange_->http_address();
     std::from_chars(address.data() + address.rfind(':') + 1, address.data() + address.size(),
                     port_);
-    return ConnectTraders(exchange_->sbe_address(), keys_, clients_);
+    return reference_->OpenMarket(exchange_->sbe_address(), keys_.admin);
   }
 
   Status MeasureSbe() {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto first, Trade(kProbeWarmUpOrders, kWindow));
-    const auto orders = static_cast<std::uint64_t>(first.PerSecond() * kSbeSeconds);
+    LOCKSTEP_RETURN_IF_ERROR(reference_->Connect(exchange_->sbe_address()));
+    LOCKSTEP_RETURN_IF_ERROR(reference_->FillBooks());
+    const auto warm_up = static_cast<double>(reference_->TakeTally().accepted);
     LOCKSTEP_ASSIGN_OR_RETURN(const auto before, Read());
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto traded,
-                              Trade(std::max(orders, kProbeWarmUpOrders), kWindow));
+    LOCKSTEP_RETURN_IF_ERROR(reference_->Flood(SystemClock().MonotonicNs() + kSbeFloodNs));
+    const auto count =
+        static_cast<double>(std::exchange(reference_, nullptr)->TakeTally().accepted);
     // The sustained order rate is the rate at which history can store orders.
     LOCKSTEP_ASSIGN_OR_RETURN(const auto late_s, AwaitHistory());
     LOCKSTEP_ASSIGN_OR_RETURN(const auto used, Since(before));
-    const auto count = static_cast<double>(traded.accepted);
+    figures_.history_bytes_per_order = Usage::PerItem(
+        static_cast<double>(DirectoryBytes(directory_ + "/data/history")), warm_up + count);
     figures_.sbe = ToOrderFigures(used, count, "sbe", "lockstep_gateway_");
-    figures_.sbe.max_per_second = static_cast<std::int64_t>(count / (traded.seconds + late_s));
+    figures_.sbe.max_per_second = static_cast<std::int64_t>(count / (kSbeFloodNs / 1e9 + late_s));
     dense_ = used;
     return Status::Ok();
   }
@@ -264,6 +272,12 @@ class CapacityProbe {
 
   // Sends one trade at a time, which all subscribers see. Each order then has its own log entry.
   Status MeasureStreams() {
+    LOCKSTEP_RETURN_IF_ERROR(ConnectTraders(exchange_->sbe_address(), keys_, clients_));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto first, Read());
+    if (const auto traded = Trade(kBatchedOrders, kWindow); !traded) {
+      return traded.error();
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto batched, Since(first));
     ProbeSubscribers subscribers;
     if (Status status = subscribers.Connect(port_); !status.ok()) {
       return status;
@@ -276,16 +290,11 @@ class CapacityProbe {
     const double messages = used.Metric("lockstep_web_messages_sent_total");
     figures_.message_ns = used.NsPerItem("streams", messages);
     figures_.message_bytes = Usage::PerItem(used.Metric("lockstep_web_sent_bytes_total"), messages);
-    SolveLogBytes(used);
+    SolveLogBytes(batched, used);
     return Status::Ok();
   }
 
   Result<MachineFigures> Finish() {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto all, Read());
-    const auto orders = all.metrics.find("lockstep_engine_commands_total");
-    figures_.history_bytes_per_order =
-        Usage::PerItem(static_cast<double>(DirectoryBytes(directory_ + "/data/history")),
-                       orders == all.metrics.end() ? 0 : orders->second);
     exchange_.reset();
     figures_.memory_per_open_order = MeasureOpenOrderMemory();
     figures_.cores = sysconf(_SC_NPROCESSORS_ONLN);
@@ -347,15 +356,16 @@ class CapacityProbe {
             .sent_bytes = Usage::PerItem(used.Metric(gateway_metrics + "sent_bytes_total"), count)};
   }
 
-  // Solves log bytes = orders × a + entries × b from two runs: many orders per entry, and one.
-  void SolveLogBytes(const Usage& unbatched) {
+  // Solves log bytes = orders × a + entries × b. Two runs of the same orders give b, and the
+  // reference workload gives a.
+  void SolveLogBytes(const Usage& batched, const Usage& unbatched) {
     const auto per_order = [](const Usage& used, const char* metric) {
       return used.Metric(metric) / std::max(1.0, used.Metric("lockstep_log_commands_total"));
     };
     constexpr const char* kBytes = "lockstep_log_committed_position";
     constexpr const char* kEntries = "lockstep_log_entries_total";
-    const double more_entries = per_order(unbatched, kEntries) - per_order(dense_, kEntries);
-    const double more_bytes = per_order(unbatched, kBytes) - per_order(dense_, kBytes);
+    const double more_entries = per_order(unbatched, kEntries) - per_order(batched, kEntries);
+    const double more_bytes = per_order(unbatched, kBytes) - per_order(batched, kBytes);
     const double per_entry = more_entries > 0 ? std::max(0.0, more_bytes / more_entries) : 0;
     figures_.log_bytes_per_entry = static_cast<std::int64_t>(per_entry);
     figures_.log_bytes_per_order = static_cast<std::int64_t>(
@@ -367,6 +377,7 @@ class CapacityProbe {
   KeysFile keys_;
   std::uint16_t port_ = 0;  // HTTP
   std::vector<std::unique_ptr<SbeClient>> clients_;
+  std::unique_ptr<ReferenceLoad> reference_ = std::make_unique<ReferenceLoad>();
   Usage dense_;  // the binary protocol under full load
   MachineFigures figures_;
 };

@@ -203,7 +203,7 @@ Status MeasureCluster(ClusterArguments& arguments) {
         fmt::format("threads = \"dedicated\"\ncores = [{}]\n", fmt::join(arguments.cores, ", "));
   }
   if (arguments.file_sync) {
-    orders.cluster_settings += "file_sync = 1\n";
+    orders.cluster_settings += kShippedClusterSettings;
   }
   if (arguments.parts.empty()) {
     arguments.parts = orders.program.empty() ? std::vector<std::string>{"echo", "engine", "orders"}
@@ -293,9 +293,8 @@ void AddClusterBench(CLI::App& bench, int& exit_code) {
                   "they sleep when idle")
       ->delimiter(',')
       ->expected(3);
-  cluster.add_flag(
-      "--file-sync", arguments->file_sync,
-      "Each node syncs an entry before it acknowledges it, as with the settings in deploy/");
+  cluster.add_flag("--file-sync", arguments->file_sync,
+                   "Sync the log and send small datagrams, as deploy/ does on Ethernet");
   cluster.add_flag(
       "--trades", orders.flood.trades,
       "Every order trades; by default an order rests, and the next command cancels it");

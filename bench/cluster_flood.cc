@@ -20,7 +20,6 @@
 #include "base/time_units.h"
 #include "bench/bench_cluster.h"
 #include "bench/cpu_time.h"
-#include "bench/process_metrics.h"
 #include "bench/window_load.h"
 #include "client/credentials.h"
 #include "client/sbe_client.h"
@@ -72,7 +71,6 @@ class ClusterFlood {
   // A longer flood reports its progress on stderr.
   static constexpr double kSilentSeconds = 10;
   static constexpr std::int64_t kStallLimitNs = 60 * kNsPerSecond;
-  // Each poll costs the node CPU time, and the nodes need it.
   static constexpr std::int64_t kPollNs = 25 * kNsPerMs;
 
   // Orders in flight during an election have an unknown outcome. They do not count, and new orders
@@ -90,15 +88,13 @@ class ClusterFlood {
         std::fprintf(stderr, "the flood was interrupted after %.1f s: %s\n", Seconds(),
                      status.message().c_str());
       }
-      LOCKSTEP_RETURN_IF_ERROR(CheckNodesRun());
+      LOCKSTEP_RETURN_IF_ERROR(CheckNodesRun(cluster_));
       if (clock_.MonotonicNs() - answered_ns > kStallLimitNs) {
         return {StatusCode::kUnavailable, status.message()};
       }
       SleepNs(kPollNs);
     }
-    figures_.leader_changes = static_cast<int>(std::ranges::count_if(
-        cluster_.Lines(first_line_),
-        [](const NodeLine& line) { return line.text.contains(" takes commands"); }));
+    figures_.leader_changes = CountLeaderChanges(cluster_, first_line_);
     return Status::Ok();
   }
 
@@ -138,48 +134,10 @@ class ClusterFlood {
   }
 
   Status AwaitHistory() {
-    // An order is committed before its response is sent. The node that has applied the most may
-    // publish its position a moment after the response, so the committed position is the safe one.
-    double end = 0;
-    for (int member = 0; member < cluster_.size(); ++member) {
-      LOCKSTEP_ASSIGN_OR_RETURN(auto metrics, FetchMetrics(cluster_.http_address(member)));
-      end = std::max(end, metrics["lockstep_log_committed_position"]);
-    }
-    LOCKSTEP_RETURN_IF_ERROR(AwaitPosition("lockstep_log_applied_position", end));
+    LOCKSTEP_ASSIGN_OR_RETURN(const double end, CommittedPosition(cluster_));
+    LOCKSTEP_RETURN_IF_ERROR(AwaitOnAllNodes(cluster_, "lockstep_log_applied_position", end));
     figures_.applied_seconds = Seconds();
-    return AwaitPosition("lockstep_history_stored_position", end);
-  }
-
-  // Waits until this metric has reached `end` on every node.
-  Status AwaitPosition(const std::string& metric, double end) {
-    for (int member = 0; member < cluster_.size(); ++member) {
-      double position = 0;
-      for (std::int64_t advanced_ns = clock_.MonotonicNs();; SleepNs(kPollNs)) {
-        auto metrics = FetchMetrics(cluster_.http_address(member));
-        if (metrics && (*metrics)[metric] > position) {
-          position = (*metrics)[metric];
-          advanced_ns = clock_.MonotonicNs();
-        }
-        if (position >= end) {
-          break;
-        }
-        LOCKSTEP_RETURN_IF_ERROR(CheckNodesRun());
-        if (clock_.MonotonicNs() - advanced_ns > kStallLimitNs) {
-          return {StatusCode::kUnavailable,
-                  metric + " of node " + std::to_string(member) + " does not advance"};
-        }
-      }
-    }
-    return Status::Ok();
-  }
-
-  [[nodiscard]] Status CheckNodesRun() const {
-    for (int member = 0; member < cluster_.size(); ++member) {
-      if (!cluster_.IsRunning(member)) {
-        return {StatusCode::kUnavailable, "node " + std::to_string(member) + " has exited"};
-      }
-    }
-    return Status::Ok();
+    return AwaitOnAllNodes(cluster_, "lockstep_history_stored_position", end);
   }
 
   [[nodiscard]] CpuSeconds ReadCpuSeconds(int member) const {

@@ -44,6 +44,7 @@ struct FailoverArguments {
   double rate = 1'000;
   int settle_ms = 2'000;
   bool freezes = false;
+  bool file_sync = false;
   bool json = false;
 };
 
@@ -92,8 +93,11 @@ class FailoverBench {
                                               : arguments_.directory;
     directory_ += "/lockstep-failover-" + std::to_string(getpid());
     if (Status started = StartBenchCluster(
-            {.program = arguments_.program, .directory = directory_, .members = kMembers}, cluster_,
-            keys_);
+            {.program = arguments_.program,
+             .directory = directory_,
+             .members = kMembers,
+             .cluster_settings = arguments_.file_sync ? kShippedClusterSettings : ""},
+            cluster_, keys_);
         !started.ok()) {
       return started;
     }
@@ -227,6 +231,8 @@ void AddFailoverBench(CLI::App& bench, int& exit_code) {
   failover.add_flag(
       "--freeze", arguments->freezes,
       "Freeze the leader instead, so that it falls silent as if its network were cut");
+  failover.add_flag("--file-sync", arguments->file_sync,
+                    "Sync the log and send small datagrams, as deploy/ does on Ethernet");
   AddProgramOption(failover, arguments->program);
   failover.add_flag("--json", arguments->json, "Print one JSON object instead of tables");
   SetBenchCallback(failover, exit_code, [arguments] { return FailoverBench(*arguments).Run(); });

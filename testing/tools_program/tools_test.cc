@@ -50,6 +50,16 @@ TEST(ToolsTest, ClusterFloodEndsWithEveryOrderStored) {
   EXPECT_THAT(measured.output, HasSubstr("; 0 rejected"));
 }
 
+TEST(ToolsTest, ReferenceWorkloadIsAcceptedAndStored) {
+  const TemporaryDirectory directory;
+  const Finished measured =
+      RunLockstep({"bench", "reference", "--members=1", "--accounts=20", "--seconds=0.2",
+                   "--flood-seconds=0.1", "--no-echo", "--dir", directory.path()});
+  EXPECT_EQ(measured.exit_code, 0) << measured.output;
+  EXPECT_THAT(measured.output, ::testing::ContainsRegex("warm-up: [^;]*; (39..|4000) accepted"));
+  EXPECT_THAT(measured.output, HasSubstr("flood: "));
+}
+
 TEST(ToolsTest, ClusterBenchmarksRunTheGivenProgram) {
   const TemporaryDirectory directory;
   for (const char* const name : {"cluster", "failover", "endurance"}) {
