@@ -160,6 +160,7 @@ nav:
           - docs/adr/0014-fix-sequence-numbers-are-a-function-of-the-log.md
           - docs/adr/0015-every-loss-begins-a-timeline.md
           - docs/adr/0016-identity-and-the-map-live-in-the-log.md
+          - docs/adr/0017-each-member-takes-its-own-snapshots.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md

@@ -25,7 +25,7 @@
 #include "auth/crypto/ed25519.h"
 #include "auth/crypto/hmac.h"
 #include "auth/signed_routes.h"
-#include "base/byte_scan.h"
+#include "base/ascii.h"
 #include "base/strong_id.h"
 #include "net/address_list.h"
 #include "protocol/permissions.h"  // IWYU pragma: export

@@ -5,6 +5,11 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 
@@ -43,6 +48,30 @@ namespace lockstep {
 [[nodiscard]] constexpr bool EqualsIgnoringCase(std::string_view one, std::string_view other) {
   return std::ranges::equal(one, other,
                             [](char a, char b) { return LowerCase(a) == LowerCase(b); });
+}
+
+// Searches 16 bytes at a time.
+// `matches` gets a vector of unsigned bytes, and returns comparisons that are joined by & and |.
+template <class Matches>
+[[nodiscard]] bool HasByte(std::string_view text, const Matches& matches) {
+  using Bytes [[gnu::vector_size(16)]] = std::uint8_t;
+  if (text.empty()) {
+    return false;
+  }
+  Bytes bytes{};
+  if (text.size() < sizeof(bytes)) {
+    bytes += static_cast<std::uint8_t>(text.front());
+    std::memcpy(&bytes, text.data(), text.size());
+  } else {
+    std::memcpy(&bytes, text.data() + text.size() - sizeof(bytes), sizeof(bytes));
+  }
+  auto found = matches(bytes);
+  for (std::size_t at = 0; at + sizeof(bytes) < text.size(); at += sizeof(bytes)) {
+    std::memcpy(&bytes, text.data() + at, sizeof(bytes));
+    found |= matches(bytes);
+  }
+  const auto [low, high] = std::bit_cast<std::array<std::uint64_t, 2>>(found);
+  return (low | high) != 0;
 }
 
 }  // namespace lockstep

@@ -36,7 +36,7 @@ Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::Open(const HistoryOpti
   auto writer = std::make_unique<HistoryWriter>(
       *store, *backlog, options.rows_per_file, options.keep_seconds, options.rules,
       options.warn ? options.warn : HistoryWriter::WarningHandler(WarnOnStderr));
-  if (Status loaded = writer->Load(); !loaded.ok()) {
+  if (Status loaded = writer->rows().Load(); !loaded.ok()) {
     return Error(loaded.code(), options.directory + ": " + loaded.message());
   }
   return std::unique_ptr<HistoryRecorder>(new HistoryRecorder(
@@ -110,7 +110,7 @@ HistoryRecorder::Summary HistoryRecorder::GetSummary() const {
           .backlog_bytes = backlog_->memory_bytes(),
           .spool_bytes = backlog_->spool_bytes(),
           .spooled_bytes = backlog_->spooled_bytes(),
-          .rows = writer_.rows_stored(),
+          .rows = writer_.rows().rows_stored(),
           .write_errors = writer_.write_errors(),
           .pending_queries = writer_.pending_queries()};
 }

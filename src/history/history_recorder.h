@@ -121,7 +121,9 @@ class HistoryRecorder final : public History, public SessionHistory {
   void QueryMarket(std::int64_t log_position, SymbolId symbol,
                    std::function<void(Result<StoredMarket>, std::int64_t log_position)> done);
   // `handler` runs on the history thread when a symbol has migrated here. Call before Start.
-  void OnArrival(HistoryWriter::ArrivalHandler handler) { writer_.OnArrival(std::move(handler)); }
+  void OnArrival(HistoryWriter::ArrivalHandler handler) {
+    writer_.rows().OnArrival(std::move(handler));
+  }
 
   // Returns true if everything up to `log_position` survives a power loss, and false if the caller
   // must try again. An error means that this process will never get there.
@@ -138,9 +140,9 @@ class HistoryRecorder final : public History, public SessionHistory {
   // How many commands history has seen and processed in this run. The counts are equal while
   // history has a problem, so that it applies no back pressure.
   [[nodiscard]] std::uint64_t commands_seen() const {
-    return writer_.HasProblem() ? writer_.commands() : backlog_->commands();
+    return writer_.HasProblem() ? writer_.rows().commands() : backlog_->commands();
   }
-  [[nodiscard]] std::uint64_t commands_processed() const { return writer_.commands(); }
+  [[nodiscard]] std::uint64_t commands_processed() const { return writer_.rows().commands(); }
   [[nodiscard]] std::int64_t stored_position() const { return writer_.stored_position(); }
   [[nodiscard]] std::int64_t durable_position() const { return writer_.durable_position(); }
   // Ok while everything is being stored, otherwise the reason why not.

@@ -175,7 +175,7 @@ void HistoryWriter::Run() {
 void HistoryWriter::ChoosePriority() {
   const std::int64_t now_ns = clock_.MonotonicNs();
   const std::uint64_t allowed = is_boosted_ ? kSmallBacklogCommands : kBoostBacklogCommands;
-  if (backlog_.commands() > commands() + allowed) {
+  if (backlog_.commands() > row_writer_.commands() + allowed) {
     boosted_until_ns_ = now_ns + kBoostNs;
   }
   const bool needs_boost = now_ns < boosted_until_ns_ || row_writer_.HasMigration();

@@ -16,7 +16,7 @@
 // - The reopened store has lost rows: the same, except that the backlog is dropped too, because it
 //   would follow a gap.
 //
-// Threads: runs its own thread. The owner calls Load, Start and Stop; any thread may call the other
+// Threads: runs its own thread. The owner calls Start and Stop; any thread may call the other
 // methods.
 #pragma once
 
@@ -51,17 +51,15 @@ class HistoryWriter {
   using WarningHandler = RowWriter::WarningHandler;
   using ArrivalHandler = RowWriter::ArrivalHandler;
 
-  // `store` and `backlog` must outlive the writer. Call Load first.
+  // `store` and `backlog` must outlive the writer. Call rows().Load first.
   HistoryWriter(HistoryStore& store, Backlog& backlog, std::size_t rows_per_file,
                 std::int64_t keep_seconds, RowWriter::RulesSource rules, WarningHandler warn);
   ~HistoryWriter() { Stop(0); }
   HistoryWriter(const HistoryWriter&) = delete;
   HistoryWriter& operator=(const HistoryWriter&) = delete;
 
-  // Reads the stored log position and the open orders.
-  [[nodiscard]] Status Load() { return row_writer_.Load(); }
-  // Call before Start.
-  void OnArrival(ArrivalHandler handler) { row_writer_.OnArrival(std::move(handler)); }
+  // RowWriter says which of its methods other threads may call.
+  [[nodiscard]] RowWriter& rows() { return row_writer_; }
   void Start();
   // Stores the backlog for at most `limit_ns`, makes it durable, runs all pending queries and stops
   // the thread. Nothing may be pushed to the backlog from now on. Idempotent.
@@ -92,9 +90,6 @@ class HistoryWriter {
   [[nodiscard]] std::int64_t stored_position() const { return row_writer_.stored_position(); }
   [[nodiscard]] std::int64_t durable_position() const { return durable_position_.load(); }
   [[nodiscard]] std::uint64_t write_errors() const { return write_errors_.load(); }
-  // The number of commands in the entries that were turned into rows.
-  [[nodiscard]] std::uint64_t commands() const { return row_writer_.commands(); }
-  [[nodiscard]] std::uint64_t rows_stored() const { return row_writer_.rows_stored(); }
   [[nodiscard]] std::size_t pending_queries() const {
     return queries_.size() + order_queries_.size();
   }

@@ -53,6 +53,21 @@ TEST_F(PendingWorkTest, ACancelAllRespondsAtItsEndAndSparesLaterOrders) {
   EXPECT_EQ(market_.state().orders.count(), 1U);
 }
 
+// A reload empties the cache that chooses between the fast path and the general one.
+TEST_F(PendingWorkTest, NoReplicaRepricesAnOrderThatAwaitsItsCancel) {
+  Bid(199);
+  market_.Send("new account=1 symbol=1 buy limit price=99 qty=1 gtc id=last");
+  market_.Send("cancel_all account=1");
+  EXPECT_EQ(RefusalIn(market_.Send("replace account=1 symbol=1 order=200 price=98 request=1")),
+            "unknown_order");
+  EXPECT_EQ(RefusalIn(market_.Send("replace account=1 symbol=1 orig=last price=98 request=2")),
+            "unknown_order");
+  market_.Reload();
+  EXPECT_EQ(RefusalIn(market_.Send("replace account=1 symbol=1 order=200 price=97 request=3")),
+            "unknown_order");
+  EXPECT_EQ(Count(market_.Drain(), "report exec=canceled order=200"), 1U);
+}
+
 TEST_F(PendingWorkTest, ARepeatTakesOverTheResponse) {
   Bid(100);
   market_.Send("cancel_all account=1 request=7 session=3");

@@ -9,7 +9,6 @@
 
 #include "base/clock.h"
 #include "base/time_units.h"
-#include "gateway/api/api_error.h"
 #include "net/address.h"
 #include "net/http_request.h"
 
@@ -40,13 +39,12 @@ Result<std::string> RedirectTarget(const std::string& from, const std::string& l
 
 // A key that is on hold after a start has done nothing, so the request may be signed anew.
 Result<RestResponse> AwaitKey(const std::function<Result<RestResponse>()>& send) {
-  const std::string on_hold = MakeError(ErrorKind::kKeyOnHold).message;
   const SystemClock clock;
   const std::int64_t end_ns = clock.MonotonicNs() + kFailoverNs;
   for (;;) {
     auto response = send();
-    if (!response || response->status != kHttpUnavailable || !response->body.contains(on_hold) ||
-        clock.MonotonicNs() >= end_ns) {
+    if (!response || response->status != kHttpUnavailable ||
+        !response->body.contains("is checking its API keys") || clock.MonotonicNs() >= end_ns) {
       return response;
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(500));

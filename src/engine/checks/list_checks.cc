@@ -11,7 +11,7 @@
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/placement_checks.h"
 #include "engine/checks/share_checks.h"
-#include "protocol/client_order_id.h"
+#include "protocol/text/client_order_id.h"
 
 namespace lockstep {
 namespace {

@@ -5,7 +5,7 @@
 #include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/placement_checks.h"
-#include "protocol/client_order_id.h"
+#include "protocol/text/client_order_id.h"
 
 namespace lockstep {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "engine/events/reporter.h"
 #include "lockstep_sbe/BookAction.h"
-#include "protocol/client_order_id.h"
 #include "protocol/rules.h"
+#include "protocol/text/client_order_id.h"
 
 namespace lockstep {
 namespace {

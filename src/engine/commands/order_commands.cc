@@ -11,8 +11,8 @@
 #include "engine/commands/command_decoder.h"
 #include "engine/state/order_locks.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
-#include "protocol/client_order_id.h"
 #include "protocol/rules.h"
+#include "protocol/text/client_order_id.h"
 #include "protocol/trailing_record.h"
 
 namespace lockstep {

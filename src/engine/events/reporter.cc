@@ -1,7 +1,7 @@
 #include "engine/events/reporter.h"
 
 #include "lockstep_sbe/BookAction.h"
-#include "protocol/client_order_id.h"
+#include "protocol/text/client_order_id.h"
 
 namespace lockstep {
 

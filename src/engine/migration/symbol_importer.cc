@@ -11,7 +11,7 @@
 #include "engine/migration/handover.h"
 #include "engine/migration/required_rules.h"
 #include "lockstep_sbe/BookAction.h"
-#include "protocol/client_order_id.h"
+#include "protocol/text/client_order_id.h"
 
 namespace lockstep {
 namespace {

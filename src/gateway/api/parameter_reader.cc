@@ -9,9 +9,9 @@
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "base/time_units.h"
-#include "protocol/client_order_id.h"
 #include "protocol/contracts.h"
 #include "protocol/decimal.h"
+#include "protocol/text/client_order_id.h"
 
 namespace lockstep {
 namespace {

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "base/ascii.h"
-#include "base/byte_scan.h"
 #include "base/os/text_encoding.h"
 
 namespace lockstep {

@@ -10,17 +10,14 @@
 #include "lockstep_sbe/ActivateRules.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
-#include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/members/rules_known.h"
 
 namespace lockstep {
 
 void ClusterRules::Step(std::span<const NodeStatus> peers, bool leads) {
+  parts_.sequencer.SetRules(parts_.driver.rules());
   if (parts_.driver.rules() != 0) {
     LockOutOldBuilds();
-  }
-  if (parts_.driver.rules() >= kRulesOfOwnSnapshots) {
-    parts_.sequencer.UseOwnSnapshots();
   }
   if (parts_.driver.rules() >= kNewestRules) {
     return;
@@ -34,7 +31,6 @@ void ClusterRules::Step(std::span<const NodeStatus> peers, bool leads) {
 }
 
 void ClusterRules::LockOutOldBuilds() {
-  parts_.sequencer.SetEntryForm(kNewestEntryForm);
   if (std::exchange(is_marked_, true)) {
     return;
   }

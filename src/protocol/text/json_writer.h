@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/byte_scan.h"
+#include "base/ascii.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {

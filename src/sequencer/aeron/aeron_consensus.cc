@@ -10,6 +10,7 @@
 #include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/time_units.h"
+#include "protocol/rules.h"
 #include "sequencer/aeron/ingress_gate.h"
 
 namespace lockstep {
@@ -72,10 +73,8 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
   if (gate_ != nullptr && gate_->is_armed() && !gate_->Admits(entry, IngressGate::NowNs())) {
     return std::unexpected(AppendError::kBackPressured);
   }
-  std::uint32_t form = entry_form_.load(std::memory_order_relaxed);
-  if (form == 0 && ActivatesRules(entry)) {
-    form = kNewestEntryForm;
-  }
+  const bool has_rules = rules_.load(std::memory_order_relaxed) != 0 || ActivatesRules(entry);
+  const std::uint32_t form = has_rules ? kNewestEntryForm : 0;
   const std::int64_t result = AeronNode::Append(packer_.Pack(entry, form));
   if (result <= 0) {
     // Treat every rejection as temporary. The next duty cycle detects a lost leadership.
@@ -229,7 +228,7 @@ void AeronConsensus::SnapshotIfDue() {
                         .applying_ns = service_.applying_ns(),
                         .snapshot_position = snapshots_.position(),
                         .now_ns = options_.clock->MonotonicNs()};
-  const bool takes_own = takes_own_snapshots_.load(std::memory_order_relaxed);
+  const bool takes_own = rules_.load(std::memory_order_relaxed) >= kRulesOfOwnSnapshots;
   const bool is_requested = block_.ready != 0 && snapshot_requested_.load();
   if (!is_requested && takes_own && snapshots_.schedule().IsOwnDue(log) && !snapshots_.busy()) {
     snapshots_.RequestOwn();

@@ -4,7 +4,6 @@
 // Threads: see the headings here and in AeronConsensusHost.
 #pragma once
 
-#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -46,8 +45,7 @@ class AeronConsensus final : public AeronConsensusHost {
   void SetVoteFloor(const LogState& floor) { vote_floor_ = floor; }
 
   // ---- any thread ----
-  void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
-  void UseOwnSnapshots() { takes_own_snapshots_.store(true); }
+  void SetRules(std::uint32_t rules) { rules_.store(rules); }
   void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
   void ReportExit(std::int32_t member);
   void RequestSnapshot() { snapshot_requested_.store(true); }
@@ -99,8 +97,7 @@ class AeronConsensus final : public AeronConsensusHost {
   std::atomic<std::int64_t> term_{-1};
   std::atomic<std::int64_t> committed_{0};
   std::atomic<std::int64_t> election_state_{kAeronElectionInit};
-  std::atomic<std::uint32_t> entry_form_{0};
-  std::atomic<bool> takes_own_snapshots_{false};
+  std::atomic<std::uint32_t> rules_{0};
   std::atomic<bool> snapshot_requested_{false};
   // The fields of log_state. A reader may mix two duty cycles; the result is still some member's
   // log.

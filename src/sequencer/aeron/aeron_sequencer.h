@@ -83,12 +83,9 @@ class AeronSequencer final : public Sequencer {
   }
 
   // ---- any thread ----
-  // Sets the format in which this node writes entries as leader (entry_packing.h); initially 0.
-  // Requires rules above 0 to be active. The entry that activates them already has the newest
-  // format.
-  void SetEntryForm(std::uint32_t form) { consensus_.SetEntryForm(form); }
-  // From now on, this node logs a snapshot only on request. Requires that all members take their own.
-  void UseOwnSnapshots() { consensus_.UseOwnSnapshots(); }
+  // Call this with the active rules. They decide the format of this leader's entries
+  // (entry_packing.h), and whether each member takes its own snapshots.
+  void SetRules(std::uint32_t rules) { consensus_.SetRules(rules); }
   // Empty until this node has examined its files.
   [[nodiscard]] std::optional<LogState> log_state() const { return consensus_.log_state(); }
   // The code of Aeron's ElectionState after the last finished duty cycle, for messages.

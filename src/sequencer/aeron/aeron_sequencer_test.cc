@@ -30,6 +30,7 @@
 #include "base/os/text_file.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
+#include "protocol/rules.h"
 #include "sequencer/aeron/jvm/aeron_jars.h"
 #include "sequencer/aeron/jvm/aeron_natives.h"
 #include "sequencer/aeron/jvm/aeron_settings.h"
@@ -142,7 +143,7 @@ class Node {
         sequencer_thread({.idle_ns = 1'000'000}, batcher, sequencer, commands, clock),
         engine_thread({}, sequencer, driver, queries, [](std::span<const std::byte>) {}, clock) {
     sequencer.SetSequencerWaker(commands.waker());
-    sequencer.SetEntryForm(kNewestEntryForm);
+    sequencer.SetRules(kNewestRules);
   }
   ~Node() { Stop(); }
   Node(const Node&) = delete;

@@ -1,4 +1,4 @@
-#include "base/byte_scan.h"
+#include "base/ascii.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 namespace lockstep {
 namespace {
 
-TEST(ByteScanTest, FindsAByteAtAnyPlaceAndNoneOutsideTheText) {
+TEST(AsciiTest, FindsAByteAtAnyPlaceAndNoneOutsideTheText) {
   const auto is_special = [](auto c) { return (c < 0x20) | (c >= 0x80); };
   for (std::size_t size = 0; size < 50; ++size) {
     for (std::size_t at = 0; at < size + 2; ++at) {
