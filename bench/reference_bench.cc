@@ -26,7 +26,7 @@
 namespace lockstep {
 namespace {
 
-// From deploy/node.toml. Earlier releases have no such section.
+// From deploy/node.toml.
 constexpr const char* kShippedCustomers =
     "[customers]\norders_per_10_seconds = 5000\norders_per_day = 5000000\n"
     "messages_per_second = 1000\noverhead_per_second = 500\nsessions = 64\nunread_mib = 96\n"
@@ -42,6 +42,7 @@ struct ReferenceArguments {
   double flood_seconds = 30;
   int snapshot_seconds = 600;
   bool has_echo = true;
+  bool sets_limits = true;
 };
 
 class ReferenceBench {
@@ -76,16 +77,18 @@ class ReferenceBench {
  private:
   Status MeasureExchange() {
     LOCKSTEP_RETURN_IF_ERROR(load_.CreateKeys(directory_ + "/keys"));
+    std::string settings =
+        fmt::format("[snapshot]\ninterval_seconds = {}\n", arguments_.snapshot_seconds);
+    if (arguments_.sets_limits) {
+      settings += fmt::format("[limits]\n{}{}", ReferenceLoad::kLimits, kShippedCustomers);
+    }
     KeysFile keys;
-    LOCKSTEP_RETURN_IF_ERROR(StartBenchCluster(
-        {.program = arguments_.program,
-         .directory = directory_,
-         .members = arguments_.members,
-         .cluster_settings = kShippedClusterSettings,
-         .more_settings = fmt::format("[limits]\n{}[snapshot]\ninterval_seconds = {}\n{}",
-                                      ReferenceLoad::kLimits, arguments_.snapshot_seconds,
-                                      arguments_.program.empty() ? kShippedCustomers : "")},
-        cluster_, keys));
+    LOCKSTEP_RETURN_IF_ERROR(StartBenchCluster({.program = arguments_.program,
+                                                .directory = directory_,
+                                                .members = arguments_.members,
+                                                .cluster_settings = kShippedClusterSettings,
+                                                .more_settings = settings},
+                                               cluster_, keys));
     LOCKSTEP_RETURN_IF_ERROR(AwaitOnAllNodes(*cluster_, "lockstep_rules", 1));
     LOCKSTEP_ASSIGN_OR_RETURN(const int leader, cluster_->AwaitLeader());
     LOCKSTEP_RETURN_IF_ERROR(load_.OpenMarket(cluster_->sbe_address(leader), keys.admin));
@@ -197,6 +200,8 @@ void AddReferenceBench(CLI::App& bench, int& exit_code) {
                   "Longest time between snapshots")
       ->check(CLI::PositiveNumber);
   command.add_flag("--echo,!--no-echo", arguments->has_echo, "Also measure a bare Aeron Cluster");
+  command.add_flag("--limits,!--no-limits", arguments->sets_limits,
+                   "Set the limits of customers and connections, which release 0.3 lacks");
   command.add_option("--dir", arguments->directory, "Directory for the nodes' data");
   SetBenchCallback(command, exit_code, [arguments] { return ReferenceBench(*arguments).Run(); });
 }

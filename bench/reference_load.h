@@ -30,8 +30,9 @@ class ReferenceLoad {
  public:
   static constexpr std::size_t kAccounts = 1'000;
   static constexpr std::size_t kBurstCommands = 10;
-  // A line for [limits], because all accounts share one address.
-  static constexpr std::string_view kLimits = "binary_connections_per_address = 1024\n";
+  // Lines for [limits], because all accounts share one address.
+  static constexpr std::string_view kLimits =
+      "binary_connections = 4096\nbinary_connections_per_address = 4096\n";
 
   struct Tally {
     std::uint64_t accepted = 0;

@@ -62,7 +62,7 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         assert ON_HOLD in ask_websocket(node, key)
         with BinaryClient(addresses(home.port)["sbe"], key) as binary:
             assert binary.logon_error == "BACK_PRESSURED"
-        with FixClient(fix, key) as session:
+        with FixClient(fix, key, target="A") as session:
             session.send_logon({141: "Y"})
             assert ON_HOLD in session.expect("5")[58]
         # The Coordinator has the same key, and also a pass.

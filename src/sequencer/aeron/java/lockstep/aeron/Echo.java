@@ -2,6 +2,7 @@ package lockstep.aeron;
 
 import io.aeron.Image;
 import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.client.AeronCluster;
@@ -13,6 +14,7 @@ import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.Header;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
@@ -85,12 +87,19 @@ final class Echo {
 
   private void run() throws Exception {
     final MediaDriver driver = MediaDriver.launch(Contexts.driver(settings, errors));
-    final Archive archive =
-        Archive.launch(Contexts.archive(settings, driver.sharedAgentInvoker(), errors));
-    final Thread io = new Thread(() -> runIo(driver.sharedAgentInvoker(), archive.invoker()));
-    io.setName("aeron-io");
-    io.setDaemon(true);
-    io.start();
+    final AgentInvoker cycles = driver.sharedAgentInvoker();
+    if (settings.integer("file.sync") == 0) {
+      final AgentInvoker archive =
+          Archive.launch(Contexts.archive(settings, cycles, errors)).invoker();
+      startIo(cycles, archive::invoke);
+    } else {
+      // As in a node, syncs do not hold up the driver.
+      startIo(cycles, () -> 0);
+      Archive.launch(
+          Contexts.archive(settings, null, errors)
+              .threadingMode(ArchiveThreadingMode.SHARED)
+              .idleStrategySupplier(this::idle));
+    }
     ClusteredServiceContainer.launch(
         Contexts.service(settings, errors)
             .clusteredService(new Service())
@@ -123,10 +132,16 @@ final class Echo {
     Thread.sleep(TimeUnit.HOURS.toMillis(1));
   }
 
-  private void runIo(final AgentInvoker driver, final AgentInvoker archive) {
+  private void startIo(final AgentInvoker driver, final IntSupplier archive) {
+    final Thread io = new Thread(() -> runIo(driver, archive), "aeron-io");
+    io.setDaemon(true);
+    io.start();
+  }
+
+  private void runIo(final AgentInvoker driver, final IntSupplier archive) {
     final IdleStrategy idle = idle();
     while (!driver.isClosed()) {
-      idle.idle(driver.invoke() + archive.invoke());
+      idle.idle(driver.invoke() + archive.getAsInt());
     }
   }
 
