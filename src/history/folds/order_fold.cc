@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
 
+#include "base/os/prefetch.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/api/change_position.h"
@@ -15,6 +17,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kLongLivedNs = 60 * kNsPerSecond;
+constexpr std::size_t kOrdersAhead = 4;
 
 // The reports of an order mostly repeat its ids, and comparing is cheaper than assigning.
 void AssignId(std::string_view id, std::string& to) {
@@ -164,10 +167,19 @@ std::vector<StoredOrder> OrderFold::ChangedOf(AccountId account, std::optional<S
 }
 
 void OrderFold::Finish(RowBatch& rows) {
+  // By account, so that its open orders and its series stay in the cache.
+  std::vector<std::pair<AccountId, const StoredOrder*>> sorted;
+  sorted.reserve(changed());
   for (const auto& [order, is_new, is_used] : changed_) {
-    if (!is_used) {
-      continue;
+    if (is_used) {
+      sorted.emplace_back(order.account, &order);
     }
+  }
+  std::ranges::sort(sorted);
+  for (std::size_t i = 0; i < sorted.size(); ++i) {
+    PrefetchAhead(sorted[std::min(i + kOrdersAhead, sorted.size() - 1)].second, sizeof(StoredOrder),
+                  0);
+    const StoredOrder& order = *sorted[i].second;
     EncodeOrder(order, value_);
     rows.Put(KeyOfOrder(HistoryTable::kOrders, order), value_);
     if (order.is_open == open_.Contains(order.account, order.symbol, order.order_id)) {
