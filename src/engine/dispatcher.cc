@@ -217,9 +217,9 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     outcome->template_id = current.context.template_id;
     const Order* repriced = nullptr;
     if (is_replacement) {
-      repriced = RepriceFast(parts_.state, current, parts_.events, command);
-    } else if (current.context.template_id == sbe::ReplaceOrder::sbeTemplateId()) {
-      repriced = RepriceByClientId(parts_.state, current, parts_.events, command);
+      repriced = command.size() == kFirstTextAt<sbe::ReplaceOrder> + 1
+                     ? RepriceFast(parts_.state, current, parts_.events, command)
+                     : RepriceByClientId(parts_.state, current, parts_.events, command);
     }
     if (repriced != nullptr) {
       RememberReprice(*repriced, *outcome);

@@ -7,6 +7,7 @@
 #include <cstring>
 #include <iterator>
 #include <span>
+#include <string_view>
 
 #include "engine/state/current_command.h"
 #include "lockstep_sbe/CommandHeader.h"
@@ -43,15 +44,29 @@ T ReadFromHeader(std::span<const std::byte> command, std::size_t offset) {
   return member;
 }
 
-// HasUsualShape for a single template that has one text field.
+// The offset of the first text's length in a command with this schema version's block.
+template <class Codec>
+inline constexpr std::size_t kFirstTextAt = kMessageHeaderBytes + Codec::sbeBlockLength();
+
+// Whether a command has this template, this schema version's block, and a complete first text.
 template <class Codec>
 bool HasUsualShapeOf(std::span<const std::byte> command) {
-  constexpr std::size_t kSize = kMessageHeaderBytes + Codec::sbeBlockLength() + 1;
   static constexpr MessageHeaderView kHeader{Codec::sbeBlockLength(), Codec::sbeTemplateId(),
                                              sbe::CommandHeader::sbeSchemaId(),
                                              sbe::CommandHeader::sbeSchemaVersion()};
-  return command.size() == kSize && std::memcmp(command.data(), &kHeader, sizeof(kHeader)) == 0 &&
-         command[kSize - 1] == std::byte{0};
+  if (command.size() <= kFirstTextAt<Codec> ||
+      std::memcmp(command.data(), &kHeader, sizeof(kHeader)) != 0) {
+    return false;
+  }
+  const auto length = std::to_integer<std::size_t>(command[kFirstTextAt<Codec>]);
+  return length != UINT8_MAX && kFirstTextAt<Codec> + length < command.size();
+}
+
+// Requires HasUsualShapeOf.
+template <class Codec>
+std::string_view FirstTextOf(std::span<const std::byte> command) {
+  return {SbeBuffer(command.data()) + kFirstTextAt<Codec> + 1,
+          std::to_integer<std::size_t>(command[kFirstTextAt<Codec>])};
 }
 
 // Whether a command has this schema version's block and only empty text fields, as most commands

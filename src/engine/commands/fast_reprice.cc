@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "engine/commands/command_shape.h"
 #include "engine/events/reporter.h"
 #include "lockstep_sbe/BookAction.h"
 #include "protocol/rules.h"
@@ -64,19 +65,20 @@ const Order* RepriceFast(EngineState& state, CurrentCommand& current, EventWrite
 const Order* RepriceByClientId(EngineState& state, CurrentCommand& current, EventWriter& events,
                                std::span<const std::byte> command) {
   const auto codec = Decode<sbe::ReplaceOrder>(command);
-  const std::string_view old_id = TrailingField(command, 0);
+  const std::string_view old_id = FirstTextOf<sbe::ReplaceOrder>(command);
   if (codec.orderId() != 0 || codec.reduceOnly() != 0) {
     return nullptr;
   }
   const OrderTable& orders = state.orders;
-  const std::uint32_t pair = orders.pairs.Find(state.accounts.Find(current.context.account),
-                                               state.symbols.Find(codec.symbol()));
+  // RepriceOrder checks the order's account and symbol, so guesses are enough.
+  const std::uint32_t pair = orders.pairs.Guess(state.accounts.Guess(current.context.account),
+                                                state.symbols.Find(codec.symbol()));
   const OrderSlot slot = orders.FindByClientId(pair, old_id);
   if (codec.sideRaw() != 0 && codec.sideRaw() != orders[slot].side) {
     return nullptr;
   }
   const std::string_view new_id = TrailingField(command, 1);
-  if (new_id.empty() || new_id == old_id || state.rules() < kRulesOfSessions) {
+  if (new_id.empty() || IsSameClientId(new_id, old_id) || state.rules() < kRulesOfSessions) {
     return RepriceOrder(state, current, events, codec, slot);
   }
   return IsWellFormedClientId(new_id) && orders.FindByClientId(pair, new_id) == 0

@@ -18,10 +18,9 @@ namespace lockstep {
 // and changes nothing, if the command needs the general path. Does not set the command's outcome.
 [[gnu::flatten]] const Order* RepriceFast(EngineState& state, CurrentCommand& current,
                                           EventWriter& events, std::span<const std::byte> command);
-// The same for a well-formed ReplaceOrder of any other shape.
-[[gnu::flatten, gnu::noinline]] const Order* RepriceByClientId(EngineState& state,
-                                                               CurrentCommand& current,
-                                                               EventWriter& events,
-                                                               std::span<const std::byte> command);
+// The same for a command with client ids, which RepriceFast does not read.
+[[gnu::flatten]] const Order* RepriceByClientId(EngineState& state, CurrentCommand& current,
+                                                EventWriter& events,
+                                                std::span<const std::byte> command);
 
 }  // namespace lockstep

@@ -74,6 +74,13 @@ class PairTable {
   [[nodiscard]] SlotRange<std::uint32_t> slots() const { return {count()}; }
 
   void Prefetch(std::uint32_t pair) const { pairs_.Prefetch(pair); }
+  // Nearly always the result of Find, without waiting for the pair's record.
+  [[nodiscard]] std::uint32_t Guess(AccountSlot account, SymbolSlot symbol) const {
+    return index_.Find(DenseHash(symbol, account), [](std::uint32_t /*pair*/) { return true; });
+  }
+  void PrefetchIndex(AccountSlot account, SymbolSlot symbol) const {
+    index_.Prefetch(DenseHash(symbol, account));
+  }
 
   // Returns 0 if there is no such pair.
   [[nodiscard]] std::uint32_t Find(AccountSlot account, SymbolSlot symbol) const {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstring>
 #include <string_view>
 
 #include "base/ascii.h"
@@ -19,6 +20,19 @@ inline constexpr auto kClientIdCharacters = [] {
   }
   return allowed;
 }();
+
+// Compares whole words, which is cheaper than a call of memcmp for texts this short.
+[[nodiscard]] inline bool IsSameClientId(std::string_view one, std::string_view other) {
+  if (one.size() != other.size() || one.size() < 8) {
+    return one == other;
+  }
+  for (std::size_t at = one.size(); at > 8; at -= 8) {
+    if (std::memcmp(&one[at - 8], &other[at - 8], 8) != 0) {
+      return false;
+    }
+  }
+  return std::memcmp(one.data(), other.data(), 8) == 0;
+}
 
 // An empty id is well formed.
 [[nodiscard]] inline bool IsWellFormedClientId(std::string_view client_id) {
