@@ -65,12 +65,15 @@ std::optional<std::size_t> FindVersionDigits(std::string_view line) {
 // ---- ParsedRequest ----
 
 bool ParsedRequest::IsNamed(const Field& field, std::string_view name) const {
+  if (field.name.length != name.size()) {
+    return false;
+  }
   const std::string_view candidate = View(field.name);
-  return candidate.size() == name.size() &&
+  return candidate == name ||
          boost::beast::iequals({candidate.data(), candidate.size()}, {name.data(), name.size()});
 }
 
-std::string_view ParsedRequest::Header(std::string_view name) const {
+[[gnu::flatten]] std::string_view ParsedRequest::Header(std::string_view name) const {
   if (authority_.length != 0 && EqualsIgnoringCase(name, "Host")) {
     return View(authority_);
   }
