@@ -2,7 +2,6 @@
 
 #include <cstring>
 #include <iterator>
-#include <type_traits>
 
 #include "engine/commands/command_shape.h"
 #include "engine/perpetual/risk/risk_prefetch.h"
@@ -30,7 +29,6 @@ constexpr std::size_t kSymbolAt = kMessageHeaderBytes + sbe::NewOrder::symbolEnc
 
 // The records of this many accounts stay in the second-level cache, so prefetching them only costs.
 constexpr std::uint32_t kCachedAccounts = 2'048;
-constexpr std::uint32_t kCachedOrders = 8'192;
 
 template <class T>
 T ReadAt(std::span<const std::byte> command, std::size_t offset) {
@@ -97,9 +95,6 @@ auto LookAhead::Prepare(EntryReader& entry) -> std::span<const Upcoming> {
     next[0].order = ids.Candidate(next[0].order_place);
     return next;
   }
-  if (state_.orders.count() > kCachedOrders && state_.symbols.count() > 1) {
-    PrefetchTargets(next);
-  }
   if (requests_.table().size() != 0) {
     requests_.table().PrefetchResults(kDepth, next.size());
   }
@@ -123,58 +118,6 @@ auto LookAhead::Prepare(EntryReader& entry) -> std::span<const Upcoming> {
                        ReadAt<std::int64_t>(upcoming.command, kNewPriceAt));
   }
   return next;
-}
-
-void LookAhead::PrefetchTargets(std::span<const Upcoming> next) {
-  const OrderTable& orders = state_.orders;
-  Target* end = targets_;
-  const auto add = [&]<class Codec>(std::span<const std::byte> command) {
-    if (!HasUsualShapeOf<Codec>(command)) {
-      return;
-    }
-    end->account = state_.accounts.Guess(
-        ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, account)));
-    end->symbol = state_.symbols.Find(Decode<Codec>(command).symbol());
-    end->order_id =
-        std::is_same_v<Codec, sbe::NewOrder> ? 0 : ReadAt<std::uint64_t>(command, kOrderIdAt);
-    end->client_id = FirstTextOf<Codec>(command);
-    orders.pairs.PrefetchIndex(end->account, end->symbol);
-    ++end;
-  };
-  for (const Upcoming& upcoming : next) {
-    add.operator()<sbe::NewOrder>(upcoming.command);
-    add.operator()<sbe::CancelOrder>(upcoming.command);
-    add.operator()<sbe::ReplaceOrder>(upcoming.command);
-  }
-  const std::span<Target> targets(targets_, end);
-  for (Target& target : targets) {
-    const SymbolRecord& symbol = state_.symbols[target.symbol].record;
-    const std::uint32_t pair = orders.pairs.Guess(target.account, target.symbol);
-    orders.pairs.Prefetch(pair);
-    state_.ledger.Prefetch(target.account, symbol.base_asset);
-    state_.ledger.Prefetch(target.account, symbol.quote_asset);
-    if (target.order_id != 0) {
-      target.place = orders.id_index().PlaceOf(target.symbol, target.order_id);
-      orders.id_index().Prefetch(target.place);
-    } else {
-      target.place = ClientIdHash(state_.engine_limits().hash_seed, pair, target.client_id);
-      orders.client_id_index().Prefetch(target.place);
-    }
-  }
-  for (Target& target : targets) {
-    target.order = target.order_id != 0
-                       ? orders.id_index().Candidate(target.place)
-                       : OrderSlot{orders.client_id_index().Find(
-                             target.place, [](std::uint32_t /*slot*/) { return true; })};
-    orders.book().orders.Prefetch(target.order);
-  }
-  for (const Target& target : targets) {
-    const Order& order = orders[target.order];
-    orders.book().PrefetchQueue(order);
-    __builtin_prefetch(&orders[order.older], 1);
-    __builtin_prefetch(&orders[order.newer], 1);
-    orders.id_index().Prefetch(orders.id_index().PlaceOf(order.symbol, order.id));
-  }
 }
 
 // This pays for a lone order too: it waits for the records of each pass together, not in turn.

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
-#include <string_view>
 
 #include "engine/book/slots.h"
 #include "engine/dedup/deduplicator.h"
@@ -43,29 +42,16 @@ class LookAhead {
     SymbolSlot symbol;
   };
 
-  // A new order, or a command that changes one.
-  struct Target {
-    AccountSlot account;  // a guess, like `order`
-    SymbolSlot symbol;
-    std::uint64_t order_id;
-    std::string_view client_id;
-    std::uint32_t place;  // in the index of the id that the command has
-    OrderSlot order;
-  };
-
   template <bool kHasSeries>
   std::span<const Upcoming> Prepare(EntryReader& entry);
   // Prefetches what the new orders among these commands need of their accounts.
   [[gnu::noinline]] void PrefetchOwners(std::span<const Upcoming> next);
-  // Prefetches by each command's own symbol and ids.
-  [[gnu::noinline]] void PrefetchTargets(std::span<const Upcoming> next);
 
   const EngineState& state_;
   const Deduplicator& requests_;
   const PerpetualMarkets& perpetuals_;
   Upcoming upcoming_[kDepth] = {};
   Owner owners_[kDepth] = {};
-  Target targets_[kDepth] = {};
 };
 
 }  // namespace lockstep

@@ -8,8 +8,8 @@
 namespace lockstep {
 namespace {
 
-std::uint32_t ClientIdHashOf(std::uint64_t seed, const Order& order) {
-  return ClientIdHash(seed, order.account_symbol, order.ClientId());
+std::uint32_t ClientIdHash(std::uint64_t seed, const Order& order) {
+  return HashOfText(seed ^ order.account_symbol, order.ClientId());
 }
 
 // Returns an iceberg's hidden lots to its Order. The result is the leaves that it showed.
@@ -73,7 +73,7 @@ void OrderTable::OpenBook(SymbolSlot slot) {
 
 OrderSlot OrderTable::FindByClientId(std::uint32_t pair, std::string_view client_id) const {
   return OrderSlot{
-      by_client_id_.Find(ClientIdHash(hash_seed_, pair, client_id), [&](std::uint32_t slot) {
+      by_client_id_.Find(HashOfText(hash_seed_ ^ pair, client_id), [&](std::uint32_t slot) {
         const Order& order = book_.orders[slot];
         return order.account_symbol == pair && IsSameClientId(order.ClientId(), client_id);
       })};
@@ -83,18 +83,18 @@ void OrderTable::Index(OrderSlot slot) {
   const Order& order = book_.orders[slot];
   by_id_.Insert(by_id_.PlaceOf(order.symbol, order.id), slot);
   if (order.client_id_length != 0) {
-    by_client_id_.Insert(ClientIdHashOf(hash_seed_, order), slot);
+    by_client_id_.Insert(ClientIdHash(hash_seed_, order), slot);
   }
 }
 
 void OrderTable::SetClientId(OrderSlot slot, std::string_view client_id) {
   Order& order = book_.orders[slot];
   if (order.client_id_length != 0) {
-    by_client_id_.Erase(ClientIdHashOf(hash_seed_, order), slot);
+    by_client_id_.Erase(ClientIdHash(hash_seed_, order), slot);
   }
   order.client_id_length = static_cast<std::uint8_t>(client_id.size());
   std::copy(client_id.begin(), client_id.end(), order.client_id);
-  by_client_id_.Insert(ClientIdHashOf(hash_seed_, order), slot);
+  by_client_id_.Insert(ClientIdHash(hash_seed_, order), slot);
   if (const std::uint32_t list = attributes.ListOf(slot); list != 0) {
     lists.SetOrderClientId(list, slot, client_id);
   }
@@ -206,7 +206,7 @@ void OrderTable::Erase(OrderSlot slot) {
   CountBuyLots(slot, -order.leaves_lots);
   by_id_.Erase(by_id_.PlaceOf(order.symbol, order.id), slot);
   if (order.client_id_length != 0) {
-    by_client_id_.Erase(ClientIdHashOf(hash_seed_, order), slot);
+    by_client_id_.Erase(ClientIdHash(hash_seed_, order), slot);
   }
   pairs.Unlink(book_.orders, slot);
   FreeOrder(book_.orders, slot);

@@ -20,7 +20,6 @@
 #include "engine/book/symbol.h"
 #include "engine/config/engine_limits.h"
 #include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
 #include "engine/memory/hash_index.h"
 #include "engine/state/attribute_table.h"
 #include "engine/state/list_table.h"
@@ -33,11 +32,6 @@ namespace lockstep {
 
 // A booked order's part of the digest, if it had this price.
 [[nodiscard]] std::uint64_t OrderDigest(const Order& order, std::int64_t price_ticks);
-
-[[nodiscard]] inline std::uint32_t ClientIdHash(std::uint64_t seed, std::uint32_t pair,
-                                                std::string_view client_id) {
-  return HashOfText(seed ^ pair, client_id);
-}
 
 class OrderTable {
   // Declared first, because the public tables refer to its pool.
@@ -59,7 +53,6 @@ class OrderTable {
   [[nodiscard]] const Order& operator[](OrderSlot slot) const { return book_.orders[slot]; }
   [[nodiscard]] const OrderBook& book() const { return book_; }
   [[nodiscard]] const OrderIdIndex& id_index() const { return by_id_; }
-  [[nodiscard]] const HashIndex& client_id_index() const { return by_client_id_; }
   [[nodiscard]] std::uint32_t count() const { return book_.orders.in_use(); }
   // Working space for one slot per order, for one function at a time.
   [[nodiscard]] OrderSlot* scratch() const { return scratch_; }

@@ -78,9 +78,6 @@ class PairTable {
   [[nodiscard]] std::uint32_t Guess(AccountSlot account, SymbolSlot symbol) const {
     return index_.Find(DenseHash(symbol, account), [](std::uint32_t /*pair*/) { return true; });
   }
-  void PrefetchIndex(AccountSlot account, SymbolSlot symbol) const {
-    index_.Prefetch(DenseHash(symbol, account));
-  }
 
   // Returns 0 if there is no such pair.
   [[nodiscard]] std::uint32_t Find(AccountSlot account, SymbolSlot symbol) const {
