@@ -46,7 +46,8 @@ def rest(directory):
 
 
 def sbe(directory):
-    return parse_json(output_of(directory, "bench", "sbe", "--json", "--most", "--seconds", SECONDS, "--dir", directory))["orders_per_second"]
+    output = output_of(directory, "bench", "reference", "--members", 1, "--no-echo", "--seconds", 0, "--flood-seconds", SECONDS, "--dir", directory)
+    return int(re.search(r"flood: (\d+)", output)[1])
 
 
 def memory(directory):

@@ -44,7 +44,7 @@ bench() {
   else
     say "rest: skipped because wrk and nginx (Debian's wrk and nginx-light) are not installed"
   fi
-  say "skipped because they take minutes: $lockstep bench cluster, $lockstep bench failover"
+  say "skipped because they take minutes: $lockstep bench reference, $lockstep bench cluster, $lockstep bench failover"
 }
 
 bench
