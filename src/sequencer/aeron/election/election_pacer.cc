@@ -27,7 +27,7 @@ std::int64_t ElectionPacer::HeartbeatTimeoutNs() const {
 std::int64_t ElectionPacer::StepTimeoutNs() const {
   // The canvass ends this long after the last heartbeat, which needs no round trip.
   const std::int64_t trips = last_.election == kAeronElectionCanvass ? 0 : kRoundTripsPerStep;
-  const std::int64_t usual_ns = timeouts_.heartbeat_timeout_ns * backoff_ + trips * round_trip_ns_;
+  const std::int64_t usual_ns = HeartbeatTimeoutNs() + trips * round_trip_ns_;
   return is_slow_start_ ? std::max(usual_ns, timeouts_.canvass_timeout_ns) : usual_ns;
 }
 

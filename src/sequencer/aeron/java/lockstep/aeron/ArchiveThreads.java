@@ -5,7 +5,7 @@ import io.aeron.AeronCounters;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.LongSupplier;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
@@ -22,14 +22,16 @@ import org.agrona.concurrent.NoOpLock;
  * <p>Threads: runCycle runs on the I/O thread, which must be running during launch and close.
  */
 final class ArchiveThreads {
-  // Requests of other members wake nobody.
+  // Between elections, requests of other members wake nobody.
   private static final long MAX_CONDUCTOR_PAUSE_NS = 20_000_000;
+  private static final long MAX_RECORDER_PAUSE_NS = 100_000_000;
   // One step of an operation is soon followed by the next.
   private static final long BUSY_PAUSE_NS = 1_000_000;
   private static final long BUSY_NS = 10_000_000;
 
   private final DriverTurns driver;
   private final int logPort;
+  private final BooleanSupplier isElecting;
   private final HelperIdle conductor;
   private final HelperIdle recorder;
   private long conductorWorkedNs = System.nanoTime();
@@ -37,14 +39,12 @@ final class ArchiveThreads {
   private Archive archive;
   private volatile boolean isClosing;
 
-  /** `pauseNs` limits the threads' sleep, and is short during an election. */
-  ArchiveThreads(final DriverTurns driver, final int logPort, final LongSupplier pauseNs) {
+  ArchiveThreads(final DriverTurns driver, final int logPort, final BooleanSupplier isElecting) {
     this.driver = driver;
     this.logPort = logPort;
-    recorder = new HelperIdle(pauseNs, Natives::wakeConsensus);
-    conductor =
-        new HelperIdle(
-            () -> Math.min(pauseNs.getAsLong(), conductorPauseNs()), this::afterConductorWork);
+    this.isElecting = isElecting;
+    recorder = new HelperIdle(() -> MAX_RECORDER_PAUSE_NS, this::afterRecorderWork);
+    conductor = new HelperIdle(this::conductorPauseNs, this::afterConductorWork);
   }
 
   Archive launch(final Settings settings, final ErrorHandler errors) {
@@ -72,7 +72,9 @@ final class ArchiveThreads {
   /** Runs the driver and the replayer, and returns their work count. */
   synchronized int runCycle() {
     final int work = (replayer == null ? 0 : replayer.invoke()) + driver.runCycle();
-    if (QuietSockets.isReadable(logPort)) {
+    if (work > 0 && isElecting.getAsBoolean()) {
+      wake();
+    } else if (QuietSockets.isReadable(logPort)) {
       recorder.wake();
     }
     return work;
@@ -98,6 +100,13 @@ final class ArchiveThreads {
 
   private long conductorPauseNs() {
     return System.nanoTime() - conductorWorkedNs < BUSY_NS ? BUSY_PAUSE_NS : MAX_CONDUCTOR_PAUSE_NS;
+  }
+
+  private void afterRecorderWork() {
+    Natives.wakeConsensus();
+    if (isElecting.getAsBoolean()) {
+      conductor.wake(); // it closes finished recordings
+    }
   }
 
   private void afterConductorWork() {

@@ -34,7 +34,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 final class Node {
   private static final long RESOLVER_PAUSE_NS = 1_000_000_000;
-  // The pauses of the thread of the service's Aeron client, and of the ArchiveThreads.
+  // The pauses of the thread of the service's Aeron client.
   private static final long CLIENT_PAUSE_NS = 100_000_000;
   private static final long CLIENT_PAUSE_IN_ELECTION_NS = 500_000;
   private static final long CLIENT_PAUSE_AT_START_NS = 2_000_000;
@@ -215,7 +215,7 @@ final class Node {
           new IoCycles(driver, sockets, driverTurns, () -> cycles.isClosed() ? -1 : cycles.invoke()));
     } else {
       archiveThreads =
-          new ArchiveThreads(driverTurns, settings.integer("log.port"), Node::clientPauseNs);
+          new ArchiveThreads(driverTurns, settings.integer("log.port"), () -> isElecting);
       startIo(new IoCycles(driver, sockets, driverTurns, archiveThreads::runCycle));
       archive = archiveThreads.launch(settings, errors("archive"));
     }
@@ -371,7 +371,9 @@ final class Node {
     if (consensus.isClosed()) {
       return -1;
     }
-    if (archiveThreads != null && (control.hasAppended() || isElecting)) {
+    if (archiveThreads != null && isElecting && work > 0) {
+      archiveThreads.wake();
+    } else if (archiveThreads != null && control.hasAppended()) {
       archiveThreads.wakeRecorder();
     }
     final ConsensusModule.Context context = module.context();
