@@ -282,6 +282,11 @@ class ContinuityRun {
     world_.home().host().Start();
     AddCustomer();
     SleepMs(Sim().Between(500, 1'500));
+    // A node's own key is never on hold.
+    world_.report.Require(
+        world_.home().state().is_impatient ||
+            !PlaceOrder(world_.home().host().name(), kOperatorKey, "AAAUSDT", true, 10).ok(),
+        "5: A trades before any witness has called");
     std::ranges::for_each(world_.Hosts(), &Host::Start);
   }
 

@@ -36,7 +36,7 @@ void Customer::TryUnlessFrozen(const std::string& event, const std::function<Rep
   const bool is_frozen = world_.told.freezes.contains(account_) &&
                          !world_.home().state().is_impatient &&
                          std::ranges::none_of(world_.clusters, &ClusterSites::old_site);
-  if (Counted(event, request()).ok() && is_frozen) {
+  if (Counted(event, request()).ok() && is_frozen && !world_.home().state().is_impatient) {
     world_.report.Require(!world_.told.freezes[account_].AnySurvives(),
                           fmt::format("2: the {} of frozen account {} passes", event, account_));
   }
