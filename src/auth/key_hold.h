@@ -28,7 +28,7 @@ class KeyHold {
   KeyHold(const KeyStore& keys, const MasterKey& secret)
       : keys_(keys), pass_key_(HmacSha256Key(secret.bytes()).Sign({AsBytes("lockstep pass 1")})) {}
 
-  // The hold ends for good when `lasts` first returns false: a running process forgets no revocation.
+  // The hold ends permanently when `lasts` first returns false: a running process forgets no revocation.
   void Begin(std::function<bool()> lasts) {
     lasts_ = std::move(lasts);
     is_on_ = true;

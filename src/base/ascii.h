@@ -54,11 +54,11 @@ namespace lockstep {
 // `matches` gets a vector of unsigned bytes, and returns comparisons that are joined by & and |.
 template <class Matches>
 [[nodiscard]] bool HasByte(std::string_view text, const Matches& matches) {
-  using Bytes [[gnu::vector_size(16)]] = std::uint8_t;
+  using ByteLanes [[gnu::vector_size(16)]] = std::uint8_t;
   if (text.empty()) {
     return false;
   }
-  Bytes bytes{};
+  ByteLanes bytes{};
   if (text.size() < sizeof(bytes)) {
     bytes += static_cast<std::uint8_t>(text.front());
     std::memcpy(&bytes, text.data(), text.size());

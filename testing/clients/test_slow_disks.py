@@ -1,68 +1,47 @@
 """With `file_sync = 1`, an order waits for the syncs of a majority, and heartbeats wait for none."""
 
-import contextlib
 import time
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 
 import pytest
-import requests
-from binary_client import COMMANDS, BinaryClient, error_of
-from cluster import MEMBERS, TIMEOUT_S, Cluster
-from exchange import LOCKSTEP, wait_until
-from local_node import addresses, launch
-from machine import preloaded
+from cluster import MEMBERS, TIMEOUT_S
+from exchange import wait_until
+from slow_cluster import SlowCluster, is_executed
 
-
-class SlowCluster(Cluster):
-    def __init__(self, directory):
-        self.library = preloaded(directory, "slow_disk")["LD_PRELOAD"]
-        super().__init__(settings="file_sync = 1\nheartbeat_timeout_ms = 1000\n")
-
-    def start(self, member):
-        self.nodes[member] = launch(self.data / f"node{member}.log", "env", f"LD_PRELOAD={self.library}", f"LOCKSTEP_TEST_DISK_HOLD={self.data}/hold{member}",
-                                    LOCKSTEP, "node", "--dev", "--config", self.data / f"node{member}.toml")
-
-    @contextlib.contextmanager
-    def hanging(self, members):
-        for member in members:
-            (self.data / f"hold{member}").touch()
-        try:
-            yield
-        finally:
-            for member in members:
-                (self.data / f"hold{member}").unlink()
-
-    def term(self, member):
-        return requests.get(f"http://127.0.0.1:{self.http[member]}/cluster/v1/status", timeout=TIMEOUT_S).json()["term"]
-
-    def session(self, member):
-        return BinaryClient(addresses(self.http[member])["sbe"], self.keys["maker"])
+PATIENT = "heartbeat_timeout_ms = 1000\n"
 
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    running = SlowCluster(tmp_path_factory.mktemp("disk"))
-    wait_until(lambda: all(map(running.serves, MEMBERS)), TIMEOUT_S)
+    running = SlowCluster(tmp_path_factory.mktemp("disk"), f"file_sync = 1\n{PATIENT}")
     yield running
     print(running.tail())
     running.stop()
 
 
-def is_executed(session):
-    """The engine responds to a command only once it is committed, even with a rejection."""
-    return error_of(session.ask(COMMANDS["NewOrder"].encode(symbol=1))[-1]) is None
-
-
-@pytest.mark.parametrize("steps", [(1, 2), (0, 1)], ids=["both followers", "the leader and a follower"])
-def test_an_order_waits_for_the_syncs_of_a_majority(cluster, steps):
+def responds_without_syncs(cluster, steps, seconds):
+    """Holds the disks of the members that come `steps` after the leader."""
     leader = cluster.await_leader()
     with cluster.session(leader) as session, ThreadPoolExecutor() as pool:
         assert is_executed(session)
         with cluster.hanging([(leader + step) % 3 for step in steps]):
             response = pool.submit(is_executed, session)
-            time.sleep(0.3)
-            assert not response.done()
+            is_early = bool(wait([response], seconds).done)
         assert response.result()
+    return is_early
+
+
+@pytest.mark.parametrize("steps", [(1, 2), (0, 1)], ids=["both followers", "the leader and a follower"])
+def test_an_order_waits_for_the_syncs_of_a_majority(cluster, steps):
+    assert not responds_without_syncs(cluster, steps, 0.3)
+
+
+def test_nodes_that_acknowledge_before_their_syncs_are_noticed(tmp_path):
+    careless = SlowCluster(tmp_path, f"file_sync = 0\n{PATIENT}")
+    try:
+        assert responds_without_syncs(careless, (1, 2), 10)
+    finally:
+        careless.stop()
 
 
 def test_one_followers_disk_holds_up_nothing(cluster):

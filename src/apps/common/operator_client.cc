@@ -37,7 +37,7 @@ Result<std::string> RedirectTarget(const std::string& from, const std::string& l
   return target->Url();
 }
 
-// A key that is on hold after a start has done nothing, so the request may be signed anew.
+// A key that is on hold after a start has done nothing, so the request may be signed again.
 Result<RestResponse> AwaitKey(const std::function<Result<RestResponse>()>& send) {
   const SystemClock clock;
   const std::int64_t end_ns = clock.MonotonicNs() + kFailoverNs;

@@ -1,4 +1,6 @@
-// The form of a client order id. Threads: any.
+// The form of a client order id.
+//
+// Threads: any.
 #pragma once
 
 #include <algorithm>

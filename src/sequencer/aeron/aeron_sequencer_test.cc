@@ -36,7 +36,6 @@
 #include "sequencer/aeron/jvm/aeron_settings.h"
 #include "sequencer/aeron/jvm/class_archive.h"
 #include "sequencer/aeron/jvm/java_machine.h"
-#include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/aeron/recording/torn_write_for_test.h"
 #include "sequencer/batcher.h"
 #include "sequencer/engine_thread.h"

@@ -1,0 +1,57 @@
+"""Holds the syncs of a cluster's leader, with the shipped time-outs. Counts the elections after slow syncs, and times the failover from a hanging disk."""
+
+import argparse
+import os
+import pathlib
+import sys
+import tempfile
+import time
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+os.environ["PATH"] += f":{ROOT}/build/programs/bin"  # HAProxy
+sys.path[:0] = [str(ROOT / "testing" / folder) for folder in ("clients", "deploy")]
+
+from binary_client import COMMANDS  # noqa: E402
+from cluster import MEMBERS  # noqa: E402
+from exchange import LOCKSTEP  # noqa: E402
+from slow_cluster import SlowCluster, is_executed  # noqa: E402
+
+
+def measure(cluster: SlowCluster, rounds: int) -> None:
+    elections = []
+    for _ in range(rounds):
+        time.sleep(2)
+        leader = cluster.await_leader()
+        term = cluster.term(leader)
+        with cluster.session(leader) as session, cluster.hanging([leader]):
+            session.socket.sendall(COMMANDS["NewOrder"].encode(symbol=1))
+            time.sleep(0.25)
+        time.sleep(1)
+        elections.append(max(map(cluster.term, MEMBERS)) - term)
+    print(f"elections after each sync of 250 ms: {elections}")
+
+    leader = cluster.await_leader()
+    with cluster.session(leader) as session, cluster.hanging([leader]):
+        start = time.monotonic()
+        session.socket.sendall(COMMANDS["NewOrder"].encode(symbol=1))
+        while (successor := cluster.leader()) in (None, leader):
+            time.sleep(0.01)
+        with cluster.session(successor) as again:
+            print(f"from a hanging disk to a response of the next leader: {1000 * (time.monotonic() - start):.0f} ms" if is_executed(again) else "no failover")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--program", default=LOCKSTEP)
+    parser.add_argument("--rounds", type=int, default=5)
+    arguments = parser.parse_args()
+    with tempfile.TemporaryDirectory() as directory:
+        cluster = SlowCluster(pathlib.Path(directory), "file_sync = 1\nmtu = 1408\n", arguments.program)
+        try:
+            measure(cluster, arguments.rounds)
+        finally:
+            cluster.stop()
+
+
+if __name__ == "__main__":
+    main()
