@@ -22,13 +22,12 @@ OpenOrderScan::OpenOrderScan(const HistoryStore& store, const OpenOrderIndex& op
     }
   }
   std::erase_if(ids_, [this](const auto& id) { return unwritten_rows_.contains(id); });
-  const auto stored = std::ssize(ids_);
   for (const auto& [id, row] : unwritten_rows_) {
     if (!row.empty()) {
       ids_.push_back(id);
     }
   }
-  std::ranges::inplace_merge(ids_, ids_.begin() + stored);
+  std::ranges::sort(ids_);
 }
 
 OpenPiece OpenOrderScan::Next() {
