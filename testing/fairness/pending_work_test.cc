@@ -58,13 +58,16 @@ TEST_F(PendingWorkTest, NoReplicaRepricesAnOrderThatAwaitsItsCancel) {
   Bid(199);
   market_.Send("new account=1 symbol=1 buy limit price=99 qty=1 gtc id=last");
   market_.Send("cancel_all account=1");
-  EXPECT_EQ(RefusalIn(market_.Send("replace account=1 symbol=1 order=200 price=98 request=1")),
-            "unknown_order");
-  EXPECT_EQ(RefusalIn(market_.Send("replace account=1 symbol=1 orig=last price=98 request=2")),
-            "unknown_order");
+  EXPECT_EQ(Count(market_.Send("replace account=1 symbol=1 order=200 price=98 request=1"),
+                  "reject unknown_order"),
+            1U);
+  EXPECT_EQ(Count(market_.Send("replace account=1 symbol=1 orig=last price=98 request=2"),
+                  "reject unknown_order"),
+            1U);
   market_.Reload();
-  EXPECT_EQ(RefusalIn(market_.Send("replace account=1 symbol=1 order=200 price=97 request=3")),
-            "unknown_order");
+  EXPECT_EQ(Count(market_.Send("replace account=1 symbol=1 order=200 price=97 request=3"),
+                  "reject unknown_order"),
+            1U);
   EXPECT_EQ(Count(market_.Drain(), "report exec=canceled order=200"), 1U);
 }
 
