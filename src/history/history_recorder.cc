@@ -1,5 +1,8 @@
 #include "history/history_recorder.h"
 
+#include <chrono>
+#include <future>
+
 #include "base/limits.h"
 #include "base/logging.h"
 #include "history/store/keys.h"
@@ -95,6 +98,15 @@ void HistoryRecorder::QueryMarket(
   Ask(log_position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
     done(LoadStoredMarket(*store_, symbol), writer_.stored_position());
   });
+}
+
+Status HistoryRecorder::CopyTo(const std::string& directory) const {
+  const auto written = std::make_shared<std::promise<void>>();
+  const auto done = written->get_future();
+  writer_.Ask(tail_.seen_position(),
+              [written](const HistoryView& /*view*/) { written->set_value(); });
+  done.wait_for(std::chrono::seconds(2));
+  return store_->CopyTo(directory);
 }
 
 Status HistoryRecorder::Damage() const {

@@ -131,11 +131,10 @@ class HistoryRecorder final : public History, public SessionHistory {
     return writer_.MakeDurable(log_position);
   }
 
-  // Copies everything stored so far, with its log position, to `directory`, which must not exist.
+  // First waits up to two seconds for the unwritten batch.
+  // Copies everything stored by then, with its log position, to `directory`, which must not exist.
   // Blocks on the disk, but blocks no other thread.
-  [[nodiscard]] Status CopyTo(const std::string& directory) const {
-    return store_->CopyTo(directory);
-  }
+  [[nodiscard]] Status CopyTo(const std::string& directory) const;
 
   // How many commands history has seen and processed in this run. The counts are equal while
   // history has a problem, so that it applies no back pressure.
