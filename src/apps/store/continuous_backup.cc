@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <expected>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -70,6 +71,16 @@ Result<BackedUpCluster> FindBackedUpCluster(const ClusterArguments& arguments,
     }
   }
   return Error(StatusCode::kUnavailable, "no leader with a cluster id responds");
+}
+
+// A node that has just started leads a moment before it serves its log.
+Status RetryAtStart(const std::function<Status()>& attempt) {
+  Status status = attempt();
+  for (int left = 50; left > 0 && status.code() == StatusCode::kUnavailable; --left) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    status = attempt();
+  }
+  return status;
 }
 
 // Serves /metrics once the loop runs.
@@ -166,10 +177,14 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   if (!arguments.listen.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(monitor.Listen(arguments.listen));
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto source, FindBackedUpCluster(cluster, arguments.config));
+  BackedUpCluster source;
+  LOCKSTEP_RETURN_IF_ERROR(RetryAtStart([&]() -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(source, FindBackedUpCluster(cluster, arguments.config));
+    return Status::Ok();
+  }));
   const std::string name = fmt::format("backup-{:08x}", Crc32c(AsBytes(arguments.location)));
   LogUploader log(**log_store, source, name, state);
-  LOCKSTEP_RETURN_IF_ERROR(log.CheckAccess());
+  LOCKSTEP_RETURN_IF_ERROR(RetryAtStart([&] { return log.CheckAccess(); }));
   const std::string work = arguments.work + "/" + name;
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(work));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(work, monitor.clock, kNsPerSecond));
