@@ -12,12 +12,12 @@ os.environ["PATH"] += f":{ROOT}/build/programs/bin"  # HAProxy
 sys.path[:0] = [str(ROOT / "testing" / folder) for folder in ("clients", "deploy")]
 
 from binary_client import COMMANDS  # noqa: E402
-from cluster import MEMBERS  # noqa: E402
-from exchange import LOCKSTEP  # noqa: E402
+from cluster import MEMBERS, TIMEOUT_S  # noqa: E402
+from exchange import LOCKSTEP, wait_until  # noqa: E402
 from slow_cluster import SlowCluster, is_executed  # noqa: E402
 
 
-def measure(cluster: SlowCluster, rounds: int) -> None:
+def count_elections(cluster: SlowCluster, rounds: int) -> None:
     elections = []
     for _ in range(rounds):
         time.sleep(2)
@@ -30,6 +30,11 @@ def measure(cluster: SlowCluster, rounds: int) -> None:
         elections.append(max(map(cluster.term, MEMBERS)) - term)
     print(f"elections after each sync of 250 ms: {elections}")
 
+
+def time_failover(cluster: SlowCluster) -> int:
+    """Returns the milliseconds from a hanging disk to a response of the next leader."""
+    wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+    time.sleep(2)
     leader = cluster.await_leader()
     with cluster.session(leader) as session, cluster.hanging([leader]):
         start = time.monotonic()
@@ -37,7 +42,9 @@ def measure(cluster: SlowCluster, rounds: int) -> None:
         while (successor := cluster.leader()) in (None, leader):
             time.sleep(0.01)
         with cluster.session(successor) as again:
-            print(f"from a hanging disk to a response of the next leader: {1000 * (time.monotonic() - start):.0f} ms" if is_executed(again) else "no failover")
+            if not is_executed(again):
+                raise SystemExit("the next leader does not execute orders")
+            return round(1000 * (time.monotonic() - start))
 
 
 def main() -> None:
@@ -48,7 +55,8 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as directory:
         cluster = SlowCluster(pathlib.Path(directory), "file_sync = 1\nmtu = 1408\n", arguments.program)
         try:
-            measure(cluster, arguments.rounds)
+            count_elections(cluster, arguments.rounds)
+            print(f"failover from a hanging disk, in ms: {[time_failover(cluster) for _ in range(arguments.rounds)]}")
         finally:
             cluster.stop()
 

@@ -108,6 +108,9 @@ void ElectionPacer::Yield(std::int64_t now_ns) {
 }
 
 void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
+  if (block.resigned_term != last_.resigned_term && block.resigned_term == last_.term) {
+    OnExit(static_cast<std::int32_t>(last_.leader), now_ns);
+  }
   WatchLeader(block, now_ns);
   WatchSlowness(block, now_ns);
   AdjustBackoff(block, now_ns);

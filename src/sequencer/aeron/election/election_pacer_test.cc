@@ -101,6 +101,17 @@ TEST_F(ElectionPacerTest, OnlyTheLeadersExitShortensTheTimeout) {
   EXPECT_EQ(CycleAfter(kNsPerMs, follows).heartbeat_timeout_ns, 150 * kNsPerMs) << "a new term";
 }
 
+TEST_F(ElectionPacerTest, OnlyTheCurrentLeadersResignationCountsAsAnExit) {
+  AeronBlock follows{.election = kAeronElectionClosed, .term = 5, .leader = 2};
+  CycleAfter(0, follows);
+  follows.resigned_term = 4;
+  CycleAfter(0, follows);
+  EXPECT_EQ(CycleAfter(0, follows).exited_leader, -1);
+  follows.resigned_term = 5;
+  CycleAfter(0, follows);
+  EXPECT_EQ(CycleAfter(0, follows).exited_leader, 2);
+}
+
 TEST_F(ElectionPacerTest, ForgetsTheExitOfALeaderThatKeepsSendingHeartbeats) {
   const AeronBlock follows{.election = kAeronElectionClosed, .leader = 2};
   CycleAfter(0, follows);

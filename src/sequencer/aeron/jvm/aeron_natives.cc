@@ -11,7 +11,7 @@
 #include "sequencer/aeron/jvm/java_machine.h"
 
 // Java reads and writes these structures as longs.
-static_assert(sizeof(lockstep::AeronBlock) == 112 && sizeof(lockstep::AeronTurn) == 80);
+static_assert(sizeof(lockstep::AeronBlock) == 120 && sizeof(lockstep::AeronTurn) == 80);
 
 namespace lockstep {
 namespace {

@@ -30,6 +30,7 @@ struct AeronBlock {
   std::int64_t heartbeat_age_ns = 0;
   std::int64_t naks = 0;       // how often other members have asked this one to resend lost packets
   std::int64_t is_outrun = 0;  // 1: a majority has recorded more than this leader
+  std::int64_t resigned_term = -1;  // the newest term whose leader has said that its disk hangs
 };
 // The parameters of one duty cycle of the consensus module. Turn.java reads the same fields.
 struct AeronTurn {

@@ -107,8 +107,11 @@ final class ElectionControl {
 
   private void stepDown() throws ReflectiveOperationException {
     if (election.get(agent) == null) {
-      final String why =
-          rules.hasMajorityBeyond(logPosition) ? "its disk hangs" : "no majority records its entries";
+      final boolean hangs = rules.hasMajorityBeyond(logPosition);
+      if (hangs) {
+        rules.resign(); // this member's election begins by waiting for the disk
+      }
+      final String why = hangs ? "its disk hangs" : "no majority records its entries";
       enterElection.invoke(agent, false, "the leader steps down: " + why);
     } else {
       abandonElection("no majority follows its winner");

@@ -57,7 +57,8 @@ final class Node {
   private static final int HEARTBEAT_AGE = 88;
   private static final int NAKS = 96;
   private static final int IS_OUTRUN = 104;
-  private static final int BLOCK_BYTES = 112;
+  private static final int RESIGNED_TERM = 112;
+  private static final int BLOCK_BYTES = 120;
 
   private static MediaDriver driver;
   private static AtomicCounter naks;
@@ -435,6 +436,7 @@ final class Node {
     block.putLong(HEARTBEAT_AGE, logTime.timeNanos() - control.lastHeartbeatNs());
     block.putLong(NAKS, naks.get());
     block.putLong(IS_OUTRUN, leads && rules.hasMajorityBeyond(control.logPosition()) ? 1 : 0);
+    block.putLong(RESIGNED_TERM, rules.resignedTerm());
     if (hadElection || hasElection) {
       block.putLong(LOG_TERM, control.logTerm());
       block.putLong(NEWEST_TERM, control.newestTerm());

@@ -52,6 +52,8 @@ import org.agrona.ExpandableArrayBuffer;
 final class RaftRules implements FragmentHandler {
   // Older than any log, so that no member votes for it.
   private static final long NO_LOG = Long.MIN_VALUE + 1;
+  // The position in a leader's request for votes in its own term, which Aeron itself ignores.
+  private static final long RESIGNATION = -1;
 
   private final ConsensusModule.Context context;
   private final FragmentHandler module;
@@ -71,6 +73,7 @@ final class RaftRules implements FragmentHandler {
   private long oldestTerm;
   private long floorTerm = Aeron.NULL_VALUE;
   private long floorPosition;
+  private long resignedTerm = Aeron.NULL_VALUE;
 
   private RaftRules(
       final ConsensusModule.Context context,
@@ -116,6 +119,20 @@ final class RaftRules implements FragmentHandler {
       count += member.logPosition() > recorded ? 1 : 0;
     }
     return count > members.length / 2;
+  }
+
+  /** Tells the followers not to wait for this leader's heartbeats or its vote. */
+  void resign() {
+    for (final ClusterMember member : members) {
+      if (member.id() != context.clusterMemberId()) {
+        sendNotice(member, RESIGNATION, context.leadershipTermIdCounter().get());
+      }
+    }
+  }
+
+  /** The newest term whose leader has resigned. */
+  long resignedTerm() {
+    return resignedTerm;
   }
 
   private long newestTerm() {
@@ -171,6 +188,10 @@ final class RaftRules implements FragmentHandler {
       final DirectBuffer buffer, final int offset, final int length, final Header header) {
     voteRequest.wrapAndApplyHeader(buffer, offset, message);
     final long logTerm = voteRequest.logLeadershipTermId();
+    if (logTerm == NO_LOG && voteRequest.logPosition() == RESIGNATION) {
+      resignedTerm = Math.max(resignedTerm, voteRequest.candidateTermId());
+      return;
+    }
     if (logTerm != NO_LOG && !reachesFloor(logTerm, voteRequest.logPosition())) {
       return;
     }
@@ -184,20 +205,24 @@ final class RaftRules implements FragmentHandler {
   /** A leader that learns of a newer term steps down. */
   private void notifyNewerTerm(final int leader) {
     for (final ClusterMember member : members) {
-      if (member.id() == leader
-          && member.publication() != null
-          && member.publication().tryClaim(
-                  MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH, claim)
-              > 0) {
-        response
-            .wrapAndApplyHeader(claim.buffer(), claim.offset(), responseHeader)
-            .logLeadershipTermId(NO_LOG)
-            .logPosition(0)
-            .candidateTermId(oldestTerm)
-            .candidateMemberId(context.clusterMemberId())
-            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
-        claim.commit();
+      if (member.id() == leader) {
+        sendNotice(member, 0, oldestTerm);
       }
+    }
+  }
+
+  /** Sends a vote request that no member grants, unless the channel is full. */
+  private void sendNotice(final ClusterMember member, final long logPosition, final long term) {
+    final int length = MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH;
+    if (member.publication() != null && member.publication().tryClaim(length, claim) > 0) {
+      response
+          .wrapAndApplyHeader(claim.buffer(), claim.offset(), responseHeader)
+          .logLeadershipTermId(NO_LOG)
+          .logPosition(logPosition)
+          .candidateTermId(term)
+          .candidateMemberId(context.clusterMemberId())
+          .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+      claim.commit();
     }
   }
 
