@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Benchmarks matching engines on the same tapes, in alternation: ours, exchange-core's order book and a bare flat price array.
 
-    compare.py [--runs N] [--plot FILE.svg] LOCKSTEP TAPE…
+    compare.py [--runs N] [--rules N] [--plot FILE.svg] LOCKSTEP TAPE…
 
 Prints a table for docs/benchmarks.md. All engines must produce the same trades, or the comparison fails. Needs g++, a JDK and
 Maven, and ../shared/tools/flow for the flat array.
@@ -50,9 +50,9 @@ def of_peer(text: str) -> Outcome:
     return Outcome(statistics.median(figures["mcmd_s"]), figures["tape_hash"])
 
 
-def lockstep(program: Path) -> Engine:
+def lockstep(program: Path, rules: int) -> Engine:
     def run(tape: Path) -> Outcome:
-        figures = json.loads(output(program, "bench", "engine", "--json", "--runs", "1", "--latency-runs", "0", "--flow", tape))
+        figures = json.loads(output(program, "bench", "engine", "--json", "--runs", "1", "--latency-runs", "0", "--rules", str(rules), "--flow", tape))
         return Outcome(figures["million_commands_per_second"], figures["tape_hash"])
 
     return Engine("Lockstep", "whole engine: checks, ledger, fees, events", run)
@@ -99,13 +99,14 @@ def plot(rows: list[tuple[str, str, float]]) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--runs", type=int, default=5)
+    parser.add_argument("--rules", type=int, default=9, help="of our engine")
     parser.add_argument("--plot", type=Path, metavar="FILE.svg")
     parser.add_argument("lockstep", type=Path)
     parser.add_argument("tapes", type=Path, nargs="+", metavar="TAPE", help="an uncompressed standard order flow file")
     arguments = parser.parse_args()
 
     BUILD.mkdir(parents=True, exist_ok=True)
-    engines = [lockstep(arguments.lockstep), exchange_core()]
+    engines = [lockstep(arguments.lockstep, arguments.rules), exchange_core()]
     if LIMIT.is_file():
         engines.append(flat_array())
     else:
