@@ -21,6 +21,10 @@
 namespace lockstep {
 
 inline constexpr std::string_view kPassHeader = "X-Lockstep-Pass";
+// Binance has no code for the hold, so the operator's commands recognise this text.
+inline constexpr char kOnHoldText[] =
+    "Nothing was done: the exchange has restarted and is checking its API keys. Retry the same "
+    "request.";
 
 class KeyHold {
  public:

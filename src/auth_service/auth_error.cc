@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 
+#include "auth/key_hold.h"
 #include "gateway/error_table.h"
 #include "protocol/text/json_writer.h"
 
@@ -34,6 +35,7 @@ constexpr std::array kRows = {
         "The request is not sealed with the feed's secret."},
     Row{AuthErrorKind::kPasswordNeeded, 403, -9117,
         "Such a key is stronger than a login: send the 'password' too."},
+    Row{AuthErrorKind::kOnHold, 503, -9113, kOnHoldText},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");

@@ -31,6 +31,7 @@ enum class AuthErrorKind : std::uint8_t {
   kWrongMethod,      // -9115
   kFeedRefused,      // -9116
   kPasswordNeeded,   // -9117
+  kOnHold,           // -9113: see KeyHold
 };
 
 struct AuthError {

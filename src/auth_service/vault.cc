@@ -208,6 +208,18 @@ void Vault::RecordProblem(const Status& status) {
   problem_ = status;
 }
 
+AuthResult<void> Vault::CheckRevocations() {
+  const auto may_lack = store_.MayLackRevocations();
+  if (!may_lack) {
+    RecordProblem(may_lack.error());
+    return Refuse(AuthErrorKind::kStoreFailed);
+  }
+  if (*may_lack) {
+    return Refuse(AuthErrorKind::kOnHold);
+  }
+  return {};
+}
+
 Status Vault::Problem() const {
   const std::lock_guard lock(mutex_);
   return problem_;

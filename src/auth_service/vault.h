@@ -148,6 +148,9 @@ class Vault {
   // How many damaged records ListChanged has found so far. Each was reported on stderr.
   [[nodiscard]] std::size_t DamagedRecords() const;
 
+  // Fails while the store may hold sessions, users and keys that a loss has revived.
+  [[nodiscard]] AuthResult<void> CheckRevocations();
+
   // The last error of the store; Ok if it works.
   [[nodiscard]] Status Problem() const;
 

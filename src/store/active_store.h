@@ -46,6 +46,9 @@ class ActiveStore final : public RecordStore {
   [[nodiscard]] Result<bool> HasForgotten(std::uint64_t version) override;
   [[nodiscard]] Result<std::uint64_t> Timeline() override { return backend_->Timeline(); }
   [[nodiscard]] Result<std::uint64_t> Server() override { return backend_->Server(); }
+  [[nodiscard]] Result<bool> MayLackRevocations() override {
+    return backend_->MayLackRevocations();
+  }
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override {
     return backend_->PollInterval();
   }

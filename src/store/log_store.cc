@@ -132,6 +132,7 @@ Result<RecordResponse> LogStore::CallNode(Node& node, RecordRequest& request) {
 Result<RecordResponse> LogStore::Call(RecordRequest request) {
   request.service = service_;
   const std::int64_t end_ns = clock_.MonotonicNs() + kFindLeaderNs;
+  const bool had_revocations = has_revocations_;
   const std::lock_guard lock(mutex_);
   // Callers that have waited behind a failing call do not each wait as long again.
   while (problem_.ok() || clock_.MonotonicNs() < end_ns) {
@@ -141,6 +142,11 @@ Result<RecordResponse> LogStore::Call(RecordRequest request) {
       auto response = CallNode(nodes_[leader_], request);
       if (response) {
         problem_ = Status::Ok();
+        has_revocations_ = !response->may_lack_revocations;
+        // A login that was admitted before a restart must not read what the restart has revived.
+        if (had_revocations && !has_revocations_ && request.kind == RecordRequest::Kind::kRead) {
+          return Error(StatusCode::kUnavailable, "the home cluster has just restarted");
+        }
         return response;
       }
       may_recover = may_recover || response.error().code() == StatusCode::kUnavailable;
@@ -235,6 +241,11 @@ Result<std::uint64_t> LogStore::Timeline() {
 Result<std::uint64_t> LogStore::Server() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Call({}));
   return response.server;
+}
+
+Result<bool> LogStore::MayLackRevocations() {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Call({}));
+  return response.may_lack_revocations;
 }
 
 std::chrono::milliseconds LogStore::PollInterval() const { return std::chrono::milliseconds(100); }

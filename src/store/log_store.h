@@ -5,6 +5,7 @@
 // A call gives up after 3 s without a leader, and at once if no node accepts a connection.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -53,6 +54,7 @@ class LogStore final : public RecordStore {
   [[nodiscard]] Result<bool> HasForgotten(std::uint64_t version) override;
   [[nodiscard]] Result<std::uint64_t> Timeline() override;
   [[nodiscard]] Result<std::uint64_t> Server() override;
+  [[nodiscard]] Result<bool> MayLackRevocations() override;
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override;
   [[nodiscard]] Status Commit(std::span<const RecordWrite> writes) override;
 
@@ -74,7 +76,8 @@ class LogStore final : public RecordStore {
   std::mutex mutex_;  // guards the next three members, and is held during a call
   std::vector<Node> nodes_;
   std::size_t leader_ = 0;
-  Status problem_;  // of the last call
+  Status problem_;                            // of the last call
+  std::atomic<bool> has_revocations_{false};  // according to the last response
   std::mutex large_mutex_;
   StoredRecord large_;  // the last large record read, so that polling it stays cheap
 };

@@ -14,6 +14,8 @@
 #include "engine/matching_engine.h"
 #include "engine/records/record_batch.h"
 #include "engine/records/record_table.h"
+#include "lockstep_sbe/TimelineStepKind.h"
+#include "protocol/timeline/timeline.h"
 #include "store/record_messages.h"
 #include "store/record_node_for_test.h"
 #include "store/record_store.h"
@@ -64,6 +66,19 @@ TEST(LogStoreTest, AFullStoreTakesRevocationsAndDeletions) {
   EXPECT_EQ(store->Commit(WriteOfSize("more", 2'000)).code(), StatusCode::kInvalidArgument);
   EXPECT_TRUE(store->Commit(WriteOfSize("revoked", 2'000, kRevocation)).ok());
   EXPECT_TRUE(store->Commit(DeletionOf(*store, "login")).ok());
+}
+
+TEST(LogStoreTest, AReadFailsIfRevocationsWereLostSinceTheLastCall) {
+  RecordNode node;
+  const auto store = node.Open();
+  EXPECT_FALSE(store->MayLackRevocations().value());
+  node.Step({.kind = sbe::TimelineStepKind::RUN,
+             .number = 1,
+             .options = kTimelineCoordinator | kTimelineRevocations});
+  EXPECT_FALSE(store->Read("user").has_value());
+  EXPECT_TRUE(store->MayLackRevocations().value());
+  EXPECT_TRUE(store->Read("user").has_value()) << "the repair needs the store";
+  EXPECT_FALSE(node.Open(RecordService::kCoordinator)->MayLackRevocations().value());
 }
 
 TEST(LogStoreTest, ARepeatedOrForeignRequestChangesNothing) {

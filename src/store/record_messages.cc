@@ -24,8 +24,9 @@ void VisitRecordFields(Message& message, const Visit& visit) {
     each(message.kind, message.service, message.challenge, message.ticket, message.server,
          message.point, message.start, message.count, message.name, message.bytes);
   } else {
-    each(message.kind, message.outcome, message.was_at, message.has_forgotten, message.ticket,
-         message.timeline, message.server, message.last, message.next, message.records);
+    each(message.kind, message.outcome, message.was_at, message.has_forgotten,
+         message.may_lack_revocations, message.ticket, message.timeline, message.server,
+         message.last, message.next, message.records);
   }
 }
 

@@ -54,6 +54,7 @@ struct RecordResponse {
   BatchOutcome outcome = BatchOutcome::kUnknown;
   bool was_at = false;
   bool has_forgotten = false;
+  bool may_lack_revocations = false;
   std::uint64_t ticket = 0;
   std::uint64_t timeline = 0;
   std::uint64_t server = 0;

@@ -72,11 +72,12 @@ class RecordNode {
                                       clock_);
   }
 
-  // Call between two requests.
-  void BeginTimeline() {
+  // Call these between two requests.
+  void Step(const TimelineRequest& step) {
     std::array<std::byte, limits::kMaxCommandBytes> buffer{};
-    Apply(EncodeTimelineStep({.kind = sbe::TimelineStepKind::BEGIN, .timeline = 1}, buffer));
+    Apply(EncodeTimelineStep(step, buffer));
   }
+  void BeginTimeline() { Step({.kind = sbe::TimelineStepKind::BEGIN, .timeline = 1}); }
 
   DiscardingSink sink;
   MatchingEngine engine{EngineLimits::ForTests(), sink};  // use it only between two requests

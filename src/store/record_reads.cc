@@ -77,7 +77,9 @@ RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& re
   if (engine.Rules().number < kRulesOfRecords) {
     return {.kind = RecordResponse::Kind::kOldRules};
   }
-  RecordResponse response{.timeline = engine.Timeline().id};
+  RecordResponse response{.may_lack_revocations = request.service == RecordService::kAuth &&
+                                                  engine.Timeline().AwaitsRevocations(),
+                          .timeline = engine.Timeline().id};
   if (const ServiceRecords* const records = engine.records(); records != nullptr) {
     ReadRecordTable(records->Of(request.service), request, response);
   }

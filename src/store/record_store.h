@@ -70,6 +70,8 @@ class RecordStore {
   [[nodiscard]] virtual Result<std::uint64_t> Timeline() { return 0; }
   // A random id of the node process that serves a log, or 0. A log that goes back gets another one.
   [[nodiscard]] virtual Result<std::uint64_t> Server() { return 0; }
+  // Whether the log may have gone back, and its peers have not returned their revocations yet.
+  [[nodiscard]] virtual Result<bool> MayLackRevocations() { return false; }
   // How often a service may look for the commits of other processes.
   [[nodiscard]] virtual std::chrono::milliseconds PollInterval() const {
     return std::chrono::milliseconds(20);

@@ -1,4 +1,4 @@
-"""A host's disk goes back with the Auth service's store, and revives a revoked key. Only the other cluster knows better."""
+"""A host's disk goes back with the Auth service's store, and revives a revoked key and a session. Only the other cluster knows better."""
 
 import hmac
 import json
@@ -38,6 +38,10 @@ def ask_websocket(address, key):
         return socket.recv(TIMEOUT_S)
 
 
+def create_key(address, token):
+    return requests.post(f"http://{address}/auth/v1/key", json={"permissions": ["READ", "TRADE"]}, headers={"Authorization": f"Bearer {token}"}, timeout=TIMEOUT_S)
+
+
 def test_a_revived_key_gets_in_on_no_port(tmp_path):
     with BundledExchange(tmp_path, 1) as site:
         site.open()
@@ -51,6 +55,7 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         restart_with_copy(home, "var", "snapshot")
         alice.balances()
         alice.auth("DELETE", f"key?apiKey={alice.api.key}", also=404)
+        alice.auth("DELETE", "session", also=401)
         wait_until(lambda: send(peer.address(), key, "GET", "/api/v3/account").status_code == 401, "the revocation")
 
         peer.vanish(silently=True)
@@ -69,10 +74,14 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         admin = site.keys["admin"]
         assert ON_HOLD in send(node, admin, "POST", "/admin/v1/timeline", step="PROCEED", confirmsKeys="true").text
         assert ON_HOLD in send(home.address("coordinator"), admin, "PUT", "/admin/v1/account/status", accountId=bob.account, status="DISABLED").text
+        assert ON_HOLD in send(home.address("auth"), admin, "GET", "/auth/v1/customer", accountId=bob.account).text
+        assert ON_HOLD in create_key(home.address("auth"), alice.token).text
 
         peer.units["node"].running.send_signal(signal.SIGCONT)
         statuses = set()
         wait_until(lambda: statuses.add(send(node, key, "GET", "/api/v3/account").status_code) or statuses - {503}, "the repair")
         assert statuses - {503} == {401}
+        assert create_key(home.address("auth"), alice.token).status_code == 401
+        bob.log_in()
         bob.balances()
         site.admin(f"account disable {alice.account}")

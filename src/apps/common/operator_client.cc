@@ -7,6 +7,7 @@
 #include <thread>
 #include <utility>
 
+#include "auth/key_hold.h"
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "net/address.h"
@@ -44,7 +45,7 @@ Result<RestResponse> AwaitKey(const std::function<Result<RestResponse>()>& send)
   for (;;) {
     auto response = send();
     if (!response || response->status != kHttpUnavailable ||
-        !response->body.contains("is checking its API keys") || clock.MonotonicNs() >= end_ns) {
+        !response->body.contains(kOnHoldText) || clock.MonotonicNs() >= end_ns) {
       return response;
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(500));

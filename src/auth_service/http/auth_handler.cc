@@ -11,6 +11,7 @@
 #include "auth/feed/sealed_messages.h"
 #include "base/logging.h"
 #include "base/status.h"
+#include "base/time_units.h"
 #include "gateway/customer_address.h"
 
 namespace lockstep {
@@ -21,6 +22,9 @@ namespace {
 constexpr std::size_t kMaxQueuedPasswords = 64;
 constexpr std::size_t kMaxQueuedOthers = 2'048;
 constexpr std::string_view kBearer = "Bearer ";
+// The hold after an ordinary start is shorter, and a relay's timeout is longer.
+constexpr std::int64_t kAwaitRevocationsNs = 3 * kNsPerSecond;
+constexpr std::chrono::milliseconds kRevocationsPause{100};
 
 AuthRequest Copy(const HttpRequest& request, const KeyStore* keys) {
   const std::string_view authorization = request.Header("Authorization");
@@ -45,6 +49,17 @@ std::optional<std::uint32_t> WaitForDisk(const AuthEndpoint& endpoint, AuthServi
   const bool is_urgent = endpoint.method == HttpMethod::kDelete ||
                          endpoint.path == "/auth/v1/login" || endpoint.path == "/auth/v1/password";
   return service.store_share().CountWrite(request.caller.peer, is_urgent, service.clock().WallNs());
+}
+
+// A revived session or user could otherwise create a key that outlasts the repair.
+AuthResult<void> AwaitRevocations(AuthService& service, WorkQueue& worker, std::int64_t end_ns) {
+  for (;;) {
+    auto checked = service.vault().CheckRevocations();
+    if (checked || checked.error().kind != AuthErrorKind::kOnHold ||
+        service.clock().MonotonicNs() >= end_ns || !worker.Pause(kRevocationsPause)) {
+      return checked;
+    }
+  }
 }
 
 // Hashing a password may run out of memory. The exchange may run in the same process, so catch the
@@ -161,28 +176,30 @@ void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
     }
   };
   WorkQueue& quick = endpoint.method == HttpMethod::kDelete ? revocations_ : others_;
-  const bool taken =
-      has_room && (is_slow ? passwords_ : quick)
-                      .TryPost([this, &endpoint, copy, leave, waiting = responder]() mutable {
-                        auto response = Dispatch(endpoint, service_, *copy);
-                        Wipe(copy->body);
-                        if (response && await_effect_ && endpoint.method != HttpMethod::kGet) {
-                          await_effect_();
-                        }
-                        HttpReply reply;
-                        if (response) {
-                          reply.body = std::move(*response);
-                        } else {
-                          reply = ReplyOf(response.error());
-                        }
-                        reply.headers.emplace_back("Cache-Control", "no-store");
-                        // The responder must be destroyed on the loop, so the loop holds the
-                        // last reference.
-                        loop_.Post([waiting = std::move(waiting), reply = std::move(reply), leave] {
-                          leave();
-                          waiting->Send(reply);
-                        });
-                      });
+  WorkQueue& worker = is_slow ? passwords_ : quick;
+  const std::int64_t end_ns = service_.clock().MonotonicNs() + kAwaitRevocationsNs;
+  const bool taken = has_room && worker.TryPost([this, &endpoint, &worker, end_ns, copy, leave,
+                                                 waiting = responder]() mutable {
+    const auto ready = AwaitRevocations(service_, worker, end_ns);
+    auto response = ready ? Dispatch(endpoint, service_, *copy) : std::unexpected(ready.error());
+    Wipe(copy->body);
+    if (response && await_effect_ && endpoint.method != HttpMethod::kGet) {
+      await_effect_();
+    }
+    HttpReply reply;
+    if (response) {
+      reply.body = std::move(*response);
+    } else {
+      reply = ReplyOf(response.error());
+    }
+    reply.headers.emplace_back("Cache-Control", "no-store");
+    // The responder must be destroyed on the loop, so the loop holds the
+    // last reference.
+    loop_.Post([waiting = std::move(waiting), reply = std::move(reply), leave] {
+      leave();
+      waiting->Send(reply);
+    });
+  });
   if (!taken) {
     leave();
     AuthError error = MakeAuthError(AuthErrorKind::kBusy);

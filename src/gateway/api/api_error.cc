@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "auth/key_hold.h"
 #include "gateway/error_table.h"
 #include "protocol/last_values.h"
 #include "protocol/text/json_writer.h"
@@ -42,9 +43,7 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kSeveralClusters, 400, -1128,
      "{} and {} are traded on different clusters: request each one separately, or use an "
      "edge for both."},
-    {ErrorKind::kKeyOnHold, 503, -1001,
-     "Nothing was done: the exchange has restarted and is checking its API keys. Retry the same "
-     "request."},
+    {ErrorKind::kKeyOnHold, 503, -1001, kOnHoldText},
     {ErrorKind::kOwnerUnknown, 503, -1001,
      "Nothing was done: the cluster that trades this symbol is not known yet. Retry the same "
      "request."},
