@@ -78,7 +78,10 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
     exited_leader_ = -1;
   }
   turn.exited_leader = exited_leader_;
-  if (exited_leader_ >= 0) {
+  if (exited_leader_ >= 0 && last_.election == kAeronElectionClosed &&
+      last_.resigned_term == last_.term && last_.term >= 0) {
+    turn.heartbeat_timeout_ns = 0;
+  } else if (exited_leader_ >= 0) {
     turn.heartbeat_timeout_ns = std::min(turn.heartbeat_timeout_ns,
                                          LeaderIntervalNs() + timeouts_.heartbeat_interval_ns / 2);
   }

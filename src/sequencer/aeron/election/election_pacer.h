@@ -3,7 +3,8 @@
 // - A leader steps down if no majority follows it, or if its entries are not committed. It then
 //   stays silent so that another member can win, because its own log may be failing to replicate.
 //   The silence must outlast the others' election: with the longest log, it would veto them all.
-// - A leader whose own disk holds up a majority steps down after two heartbeat time-outs.
+// - A leader whose own disk holds up a majority resigns after two heartbeat time-outs. It has
+//   committed nothing for longer than its lease, so the followers elect at once.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts. SlownessMemory keeps them high for longer.
 // - If the leader's process has exited, it holds no lease, so the election starts early. A heartbeat

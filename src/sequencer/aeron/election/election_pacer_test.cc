@@ -110,6 +110,7 @@ TEST_F(ElectionPacerTest, OnlyTheCurrentLeadersResignationCountsAsAnExit) {
   follows.resigned_term = 5;
   CycleAfter(0, follows);
   EXPECT_EQ(CycleAfter(0, follows).exited_leader, 2);
+  EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, 0);
 }
 
 TEST_F(ElectionPacerTest, ForgetsTheExitOfALeaderThatKeepsSendingHeartbeats) {
