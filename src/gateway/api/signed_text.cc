@@ -20,7 +20,7 @@ std::optional<Pair> FindPair(std::string_view text, std::string_view name, std::
   for (std::size_t begin = from; begin < text.size();) {
     const std::size_t end = std::min(text.find('&', begin), text.size());
     const std::string_view pair = text.substr(begin, end - begin);
-    if (pair.size() > name.size() && pair.starts_with(name) && pair[name.size()] == '=') {
+    if (pair.size() > name.size() && pair[name.size()] == '=' && pair.starts_with(name)) {
       return Pair{.begin = begin, .end = end, .value = pair.substr(name.size() + 1)};
     }
     begin = end + 1;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -51,8 +52,10 @@ class RouteTable {
   // Returns null if no route matches.
   [[nodiscard]] const WebRoute* Find(std::string_view path) const {
     for (const WebRoute& route : routes_) {
-      if (path.starts_with(route.path) &&
-          (path.size() == route.path.size() || path[route.path.size()] == '/')) {
+      // Most routes fail the first test, which needs no call of memcmp.
+      const std::size_t end = route.path.size();
+      if ((end >= path.size() ? end == path.size() : path[end] == '/') &&
+          path.starts_with(route.path)) {
         return &route;
       }
     }

@@ -16,11 +16,11 @@ constexpr std::uint64_t kGoldenRatio =
 std::string GenerateClientOrderId(const RequestId& id, std::uint64_t salt) {
   constexpr std::string_view kAlphabet =
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
-  std::string text;
-  text.reserve(2 * kDigitsPerHalf);
+  std::string text(2 * kDigitsPerHalf, '0');
+  char* at = text.data();
   for (std::uint64_t half : {id.high, id.low ^ salt * kGoldenRatio}) {
     for (std::size_t i = 0; i < kDigitsPerHalf; ++i) {
-      text.push_back(kAlphabet[half % kAlphabet.size()]);
+      *at++ = kAlphabet[half % kAlphabet.size()];
       half /= kAlphabet.size();
     }
   }
