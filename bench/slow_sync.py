@@ -17,18 +17,15 @@ from exchange import LOCKSTEP, wait_until  # noqa: E402
 from slow_cluster import SlowCluster, is_executed  # noqa: E402
 
 
-def count_elections(cluster: SlowCluster, rounds: int) -> None:
-    elections = []
-    for _ in range(rounds):
-        time.sleep(2)
-        leader = cluster.await_leader()
-        term = cluster.term(leader)
-        with cluster.session(leader) as session, cluster.hanging([leader]):
-            session.socket.sendall(COMMANDS["NewOrder"].encode(symbol=1))
-            time.sleep(0.25)
-        time.sleep(1)
-        elections.append(max(map(cluster.term, MEMBERS)) - term)
-    print(f"elections after each sync of 250 ms: {elections}")
+def count_elections(cluster: SlowCluster) -> int:
+    time.sleep(2)
+    leader = cluster.await_leader()
+    term = cluster.term(leader)
+    with cluster.session(leader) as session, cluster.hanging([leader]):
+        session.socket.sendall(COMMANDS["NewOrder"].encode(symbol=1))
+        time.sleep(0.25)
+    time.sleep(1)
+    return int(max(map(cluster.term, MEMBERS)) - term)
 
 
 def time_failover(cluster: SlowCluster) -> int:
@@ -52,13 +49,13 @@ def main() -> None:
     parser.add_argument("--program", default=LOCKSTEP)
     parser.add_argument("--rounds", type=int, default=5)
     arguments = parser.parse_args()
-    with tempfile.TemporaryDirectory() as directory:
-        cluster = SlowCluster(pathlib.Path(directory), "file_sync = 1\nmtu = 1408\n", arguments.program)
-        try:
-            count_elections(cluster, arguments.rounds)
-            print(f"failover from a hanging disk, in ms: {[time_failover(cluster) for _ in range(arguments.rounds)]}")
-        finally:
-            cluster.stop()
+    for _ in range(arguments.rounds):  # each with a new cluster, because repeated failures raise the timeouts
+        with tempfile.TemporaryDirectory() as directory:
+            cluster = SlowCluster(pathlib.Path(directory), "file_sync = 1\nmtu = 1408\n", arguments.program)
+            try:
+                print(f"{count_elections(cluster)} elections after a sync of 250 ms; {time_failover(cluster)} ms from a hanging disk to the next leader's response")
+            finally:
+                cluster.stop()
 
 
 if __name__ == "__main__":

@@ -16,12 +16,16 @@ constexpr std::int64_t kRoundTripsPerStep = 4;
 // With the defaults, an idle leader's ticks are 50 ms apart, and so replace its heartbeats.
 constexpr std::int64_t kIdleIntervalFactor = 4;
 constexpr std::int64_t kQuietHeartbeatsPerTimeout = 3;
-constexpr std::int64_t kTimeoutsPerSync = 2;
 
 }  // namespace
 
 std::int64_t ElectionPacer::HeartbeatTimeoutNs() const {
   return std::max(timeouts_.heartbeat_timeout_ns * backoff_, slowness_.TimeoutNs());
+}
+
+// With the defaults, this outlasts a sync of 250 ms and leaves the rest of half a second to elect.
+std::int64_t ElectionPacer::SyncTimeoutNs() const {
+  return std::max(timeouts_.heartbeat_timeout_ns * backoff_ * 9 / 5, slowness_.TimeoutNs());
 }
 
 std::int64_t ElectionPacer::StepTimeoutNs() const {
@@ -86,7 +90,7 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
                                          LeaderIntervalNs() + timeouts_.heartbeat_interval_ns / 2);
   }
   const std::int64_t patience_ns = last_.is_outrun != 0
-                                       ? kTimeoutsPerSync * HeartbeatTimeoutNs()
+                                       ? SyncTimeoutNs()
                                        : std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
   const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;
   turn.gives_up = gives_up ? 1 : 0;
@@ -111,8 +115,11 @@ void ElectionPacer::Yield(std::int64_t now_ns) {
 }
 
 void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
-  if (block.resigned_term != last_.resigned_term && block.resigned_term == last_.term) {
-    OnExit(static_cast<std::int32_t>(last_.leader), now_ns);
+  if (block.resigned_term != last_.resigned_term && block.resigned_term == last_.term &&
+      last_.leader >= 0) {
+    exited_leader_ = static_cast<std::int32_t>(last_.leader);
+    exited_ns_ = now_ns;
+    slowness_.OnSilence(last_.leader, now_ns);  // the next leader's disk may be as slow
   }
   WatchLeader(block, now_ns);
   WatchSlowness(block, now_ns);

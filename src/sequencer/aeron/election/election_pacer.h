@@ -3,7 +3,7 @@
 // - A leader steps down if no majority follows it, or if its entries are not committed. It then
 //   stays silent so that another member can win, because its own log may be failing to replicate.
 //   The silence must outlast the others' election: with the longest log, it would veto them all.
-// - A leader whose own disk holds up a majority resigns after two heartbeat time-outs. It has
+// - A leader whose own disk holds up a majority resigns after 1.8 heartbeat time-outs. It has
 //   committed nothing for longer than its lease, so the followers elect at once.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts. SlownessMemory keeps them high for longer.
@@ -65,6 +65,7 @@ class ElectionPacer {
   static constexpr std::int64_t kNotWaiting = -1;
 
   [[nodiscard]] std::int64_t HeartbeatTimeoutNs() const;
+  [[nodiscard]] std::int64_t SyncTimeoutNs() const;
   [[nodiscard]] std::int64_t StepTimeoutNs() const;
   void Yield(std::int64_t now_ns);
   void SetHeartbeats(AeronTurn& turn) const;

@@ -83,10 +83,10 @@ TEST_F(ElectionPacerTest, ALeaderOutlastsASlowSyncButNotAHangingDisk) {
   AeronBlock syncs = Leading(100, 100);
   syncs.is_outrun = 1;
   CycleAfter(0, syncs);
-  EXPECT_EQ(CycleAfter(299 * kNsPerMs, syncs).gives_up, 0);
+  EXPECT_EQ(CycleAfter(269 * kNsPerMs, syncs).gives_up, 0);
   syncs.commit_position = syncs.log_position = 200;
   CycleAfter(0, syncs);
-  EXPECT_EQ(CycleAfter(299 * kNsPerMs, syncs).gives_up, 0);
+  EXPECT_EQ(CycleAfter(269 * kNsPerMs, syncs).gives_up, 0);
   EXPECT_EQ(CycleAfter(kNsPerMs, syncs).gives_up, 1);
 }
 
