@@ -32,6 +32,9 @@ constexpr const char* kShippedCustomers =
     "messages_per_second = 1000\noverhead_per_second = 500\nsessions = 64\nunread_mib = 96\n"
     "disk_reserve_mib = 1024\n";
 
+// The echo's syncs can delay its heartbeats, and its client does not survive an election.
+constexpr const char* kEchoTimeout = "heartbeat_timeout_ms = 1000\n";
+
 struct ReferenceArguments {
   std::string program;
   std::string directory = std::filesystem::temp_directory_path().string();
@@ -66,7 +69,8 @@ class ReferenceBench {
       LOCKSTEP_ASSIGN_OR_RETURN(
           const auto echo,
           MeasureMembers(
-              MemberKind::kEcho, arguments_.members, directory_ + "/echo", kShippedClusterSettings,
+              MemberKind::kEcho, arguments_.members, directory_ + "/echo",
+              std::string(kShippedClusterSettings) + kEchoTimeout,
               {.rate = arguments_.rate / ReferenceLoad::kBurstCommands, .orders = 500'000}));
       fmt::print("bare echo: {:.0f} messages/s; steady round trip in us: p50 {:.0f}, p99 {:.0f}\n",
                  echo.orders_per_second, echo.p50_us, echo.p99_us);
