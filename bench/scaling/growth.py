@@ -20,7 +20,7 @@ TOLERANCE, NOISE_US = 2.5, 300
 MAX_HOLD_US = 20_000
 NOT_REQUESTS = ("the first start", "a restart", "an idle second")  # these may grow with the state
 # A change of the map publishes the whole map to every node and edge, so the map counts as its response.
-MAP_CHANGES = {route for route in ROUTES if re.fullmatch("(POST|PUT|DELETE) /coordinator/v1/(cluster.*|move|placement|symbol)", route)}
+MAP_CHANGES = {route for route in ROUTES if re.fullmatch("(POST|PUT|DELETE) /coordinator/v1/(cluster.*|move|owner|placement|symbol)", route)}
 
 
 def measure_start(run: CaseRunner, case: str) -> None:

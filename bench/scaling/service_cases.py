@@ -102,6 +102,7 @@ def map_changes(run: CaseRunner) -> None:
         run.call(f"PUT /coordinator/v1/symbol/{act}", **own, **change)
     run.call("DELETE /coordinator/v1/placement", **own)
     run.call("PUT /coordinator/v1/placement", **own, symbolId=new, cluster="A")
+    run.call("PUT /coordinator/v1/owner", **own, cluster="A", migration=0)
     for status in ("DISABLED", "ACTIVE"):
         run.call("PUT /coordinator/v1/account/status", accountId=FIRST_ACCOUNT, status=status)
     for what in ("orders", "positions"):
