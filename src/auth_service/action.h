@@ -22,6 +22,7 @@ struct Caller {
   // the session is restricted (0: the main account, which covers all others).
   bool has_password = false;
   std::uint64_t only_account = 0;
+  std::int64_t login_ms = 0;  // when that session began
 };
 
 // Names and values of the request's parameters. Never a password, a code, a token or a secret.

@@ -155,8 +155,8 @@ AuthResult<bool> KeyService::Apply(const KeyAttributes& attributes, const User& 
   return true;
 }
 
-AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, ApiKey key,
-                                        std::string_view public_key) const {
+AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, const Caller& caller, User& user,
+                                        ApiKey key, std::string_view public_key) const {
   // The user may have been disabled after this request was authenticated.
   if (user.is_disabled) {
     return Refuse(AuthErrorKind::kNotAllowed, "This user is disabled.");
@@ -168,6 +168,7 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
   key.api_key = RandomCredential();
   key.user = user.name;
   key.created_ms = NowMs();
+  key.login_ms = caller.login_ms;
   key.hmac_values.clear();
   key.public_key.clear();
   if (public_key.empty()) {
@@ -208,7 +209,7 @@ AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string
     if (const auto good = users_.UseCode(caller, *user, code); !good) {
       return refuse(good.error());
     }
-    auto created = Issue(transaction, *user, std::move(key), public_key);
+    auto created = Issue(transaction, caller, *user, std::move(key), public_key);
     if (!created) {
       return refuse(created.error());
     }
@@ -298,7 +299,7 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
     ApiKey next = owned->key;
     next.expires_ms =
         next.lifetime_ms == 0 ? 0 : std::min(NowMs() + next.lifetime_ms, kMaxExpiryMs);
-    auto created = Issue(transaction, owned->user, std::move(next), public_key);
+    auto created = Issue(transaction, caller, owned->user, std::move(next), public_key);
     if (!created) {
       return refuse(created.error());
     }

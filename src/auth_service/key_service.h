@@ -75,7 +75,8 @@ class KeyService {
                                             const std::string& api_key) const;
   [[nodiscard]] AuthResult<bool> Apply(const KeyAttributes& attributes, const User& user,
                                        ApiKey& key) const;
-  [[nodiscard]] AuthResult<NewApiKey> Issue(Vault::Transaction& transaction, User& user, ApiKey key,
+  [[nodiscard]] AuthResult<NewApiKey> Issue(Vault::Transaction& transaction, const Caller& caller,
+                                            User& user, ApiKey key,
                                             std::string_view public_key) const;
   [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
 

@@ -1,6 +1,7 @@
 #include "auth_service/store_repair.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -27,6 +28,10 @@ namespace lockstep {
 namespace {
 
 using Transaction = Vault::Transaction;
+
+// Exists from the end of all sessions until their keys are checked. It holds the report's contact_ms.
+constexpr char kUncheckedKeys[] = "unchecked-keys";
+constexpr std::size_t kCheckedKeysPerPage = 1'000;
 
 Status Commit(Vault& vault, const auto& work) {
   const auto done = vault.Transact([&](Transaction& transaction) {
@@ -60,6 +65,7 @@ class Repair {
   Status Run() {
     const std::string receipt = "report/" + std::to_string(report_.id);
     bool is_repeat = false;
+    std::optional<std::string> unchecked;
     LOCKSTEP_RETURN_IF_ERROR(Commit(vault_, [&](Transaction& transaction) {
       is_repeat = transaction.Read(receipt).has_value();
       if (HasGuard(ContinuityGuard::kAccountIdFloor)) {
@@ -67,13 +73,18 @@ class Repair {
       }
       if (has_gone_back_ && SessionsValidFromMs(transaction) <= report_.contact_ms) {
         InvalidateAllSessions(transaction);
+        transaction.Replace(kUncheckedKeys, std::to_string(report_.contact_ms));
         LogRepair(transaction, "STORE_WENT_BACK", "",
                   {{"lastAccount", std::to_string(report_.last_account)}});
         LogError("auth",
                  "THE STORE HAS GONE BACK: a gateway knows more. Its accounts, keys and "
                  "revocations are taken over, and all sessions end (docs/auth.md)");
       }
+      unchecked = has_gone_back_ ? transaction.Read(kUncheckedKeys) : std::nullopt;
     }));
+    if (unchecked) {
+      LOCKSTEP_RETURN_IF_ERROR(RevokeKeysOfRevivedSessions(std::stoll(*unchecked)));
+    }
     if (is_repeat || report_.changes.empty() || !HasGuard(ContinuityGuard::kKeepRevocations)) {
       return Status::Ok();
     }
@@ -195,6 +206,12 @@ class Repair {
       // The store has the credentials from before a reset, which a thief may know.
       user->held_until_ms = known.held_until_ms;
       user->password.clear();
+      for (const std::string& api_key : std::vector(user->keys)) {
+        if (auto key = ReadKeyRecord(transaction, api_key);
+            key && key->login_ms > report_.contact_ms) {
+          RevokeKey(transaction, &*user, std::move(*key));
+        }
+      }
     }
     const auto assigned = AssignRoles(*user, RolesOf(*user) & known.roles);
     LOCKSTEP_ASSERT(assigned.has_value());
@@ -210,6 +227,30 @@ class Repair {
   }
 
   // ---- keys ----
+
+  // A session from before the loss may have ended in the lost part, and have created a key since.
+  Status RevokeKeysOfRevivedSessions(std::int64_t loss_ms) {
+    std::uint64_t version = 0;
+    for (bool has_more = true; has_more;) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto page,
+                                vault_.ListChanged(kKeyRecords, version, kCheckedKeysPerPage));
+      has_more = page.more;
+      for (const Vault::OpenedRecord& record : page.records) {
+        version = record.version;
+        const ApiKey key = record.text.empty() ? ApiKey() : ApiKeyFromJson(record.text);
+        if (!key.is_revoked && key.login_ms != 0 && key.login_ms <= loss_ms &&
+            key.created_ms > loss_ms) {
+          LOCKSTEP_RETURN_IF_ERROR(
+              Take({.api_key = key.api_key, .ending = KeyChange::Ending::kRevoked}));
+        }
+      }
+    }
+    return Commit(vault_, [](Transaction& transaction) {
+      if (transaction.Read(kUncheckedKeys)) {
+        transaction.Delete(kUncheckedKeys);
+      }
+    });
+  }
 
   static void AdoptKey(Transaction& transaction, const KeyChange& known) {
     auto user = OwnerOf(transaction, known.account.value());

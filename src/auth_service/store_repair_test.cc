@@ -130,6 +130,28 @@ TEST_F(StoreRepairTest, ARestoreBringsBackNoRight) {
   EXPECT_NE(Connect().Find(disabled), nullptr);
 }
 
+TEST_F(StoreRepairTest, NoKeyOfARevivedSessionOrPasswordOutlastsTheRepair) {
+  NewUser("bob");
+  caller_.login_ms = clock_.WallNs() / kNsPerMs;
+  const std::string earlier = NewKey("alice");
+  BackUp();
+  ASSERT_TRUE(users().ResetPassword(caller_, "bob", "a thief knew the old one", false));
+  LoseStore();
+  const std::string by_old_session = NewKey("alice");
+  caller_.login_ms = clock_.WallNs() / kNsPerMs;
+  const std::string by_new_session = NewKey("alice");
+  const std::string by_old_password = NewKey("bob");
+  caller_.login_ms = 0;
+  const std::string by_operator = NewKey("bob");
+
+  const KeyStore& known = Connect();
+  EXPECT_EQ(known.Find(by_old_session), nullptr);
+  EXPECT_EQ(known.Find(by_old_password), nullptr);
+  for (const std::string& key : {earlier, by_new_session, by_operator}) {
+    EXPECT_NE(known.Find(key), nullptr);
+  }
+}
+
 TEST_F(StoreRepairTest, ASubAccountAndItsKeyReturnToTheirUser) {
   BackUp();
   const std::uint64_t sub = users().AddAccount(caller_, "alice", "bots").value().id;

@@ -116,6 +116,7 @@ std::string ToJson(const ApiKey& key) {
     json.Field("hmac", key.hmac_values);
     json.Field("publicKey", key.public_key);
     json.Field("changed", key.changed_ms);
+    json.Field("login", key.login_ms);
   });
 }
 
@@ -137,6 +138,7 @@ ApiKey ApiKeyFromJson(std::string_view text) {
     fields.Take("hmac", key.hmac_values);
     fields.Take("publicKey", key.public_key);
     fields.Take("changed", key.changed_ms);
+    fields.Take("login", key.login_ms);
   });
 }
 

@@ -79,6 +79,7 @@ struct ApiKey {
   std::string hmac_values = {};
   std::string public_key = {};  // PEM
   std::int64_t changed_ms = 0;
+  std::int64_t login_ms = 0;  // when the session that created the key began; 0: none did
 };
 
 // A token signing key.

@@ -85,3 +85,26 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         bob.log_in()
         bob.balances()
         site.admin(f"account disable {alice.account}")
+
+
+def test_a_key_that_a_revived_session_creates_after_the_hold_ends_with_the_repair(tmp_path):
+    with BundledExchange(tmp_path, 1) as site:
+        site.open()
+        home, peer = site.hosts
+        config = home.root / "etc/lockstep/node.toml"
+        config.write_text(config.read_text().replace("[timelines]\n", "[timelines]\nwitness_wait_seconds = 1\n"))
+        alice = Customer(site, "alice")
+        restart_with_copy(home, "var", "snapshot")
+        alice.auth("DELETE", "session", also=401)
+        bob = Customer(site, "bob")
+        later = {"apiKey": bob.api.key, "apiSecret": bob.api.secret.decode()}
+        wait_until(lambda: send(peer.address(), later, "GET", "/api/v3/account").ok, "the peer to know the logout")
+
+        peer.vanish(silently=True)
+        restart_with_copy(home, "snapshot", "var")
+        created = alice.auth("POST", "key", {"permissions": ["READ", "TRADE"]})
+        key = {"apiKey": created["apiKey"], "apiSecret": created["secretKey"]}
+        wait_until(lambda: send(home.address(), key, "GET", "/api/v3/account").ok, "the thief's key")
+        peer.units["node"].running.send_signal(signal.SIGCONT)
+        wait_until(lambda: send(home.address(), key, "GET", "/api/v3/account").status_code == 401, "the repair")
+        alice.balances()

@@ -1,4 +1,5 @@
 // The HTTP endpoints for API keys.
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -47,6 +48,7 @@ KeyFields ReadAttributes(JsonBody& body) {
 Caller CallerOf(const AuthRequest& request, const LoggedIn& who) {
   Caller caller = request.caller;
   caller.only_account = IsForMainAccount(who) ? 0 : who.account;
+  caller.login_ms = std::ranges::find(who.user.sessions, who.session, &UserSession::id)->created_ms;
   return caller;
 }
 
