@@ -245,6 +245,13 @@ class ContinuityRun {
     // A long outage outlasts the clusters' memory of requests.
     Sim().Skip(focus_ == Focus::kQueuedAction || Sim().OneIn(4) ? 300 * kNsPerSecond : 0);
     checker_.OnLoss(cluster, is_silent);
+    // For a while, the connector is the only witness.
+    if (focus_ == Focus::kSilence && is_silent && cluster.state().is_impatient) {
+      std::ranges::for_each(world_.coordinators, &Host::Kill);
+      std::ranges::for_each(world_.auth_services, &Host::Start);
+      cluster.host().Start();
+      SleepMs(2'000);
+    }
     std::ranges::for_each(world_.Hosts(), &Host::Start);
     if (Sim().OneIn(2)) {
       AddCustomer();

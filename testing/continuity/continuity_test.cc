@@ -106,7 +106,7 @@ constexpr auto kOmissions = std::to_array<Omission>({
     {"StartAddresses", ContinuityGuard::kStartAddresses, 856},
     {"StartWitnesses", ContinuityGuard::kStartWitnesses, 56},
     {"StartRevocations", ContinuityGuard::kStartRevocations, 376},
-    {"PointCheck", ContinuityGuard::kPointCheck, 3305},
+    {"PointCheck", ContinuityGuard::kPointCheck, 217},
     {"OffsiteFork", ContinuityGuard::kOffsiteFork, 311},
     {"TransferHash", ContinuityGuard::kTransferHash, 1896},
     {"AdoptNewerMap", ContinuityGuard::kAdoptNewerMap, 258},
