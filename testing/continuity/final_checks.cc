@@ -118,6 +118,13 @@ void CheckBooks(World& world, const OperatorDesk& desk) {
                          "4: after the loss of a site, " + shortfall.text);
     add(shortfall.account, shortfall.asset, -shortfall.amount);
   }
+  // Likewise a withdrawal, which has then left the account but has not reached the chain.
+  if (world.report.violation.empty() &&
+      std::ranges::any_of(surplus, [](const auto& one) { return one.second != 0; }) &&
+      Signed(world.home().host().name(), HttpMethod::kGet, "/admin/v1/custody/withdrawals?")
+          .body.contains("accountId")) {
+    return CheckBooks(world, desk);
+  }
   for (const auto& [name, units] : surplus) {
     world.report.Require(units == 0, fmt::format("4: {} is off by {}", name, units / kCoin));
   }
