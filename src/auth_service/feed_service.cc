@@ -56,11 +56,17 @@ Result<FeedService::Response> FeedService::Read(const FeedPosition& known) {
     return response;
   }
   LOCKSTEP_ASSIGN_OR_RETURN(auto changed, vault_.ListChanged(kKeyRecords, known.version, kPage));
+  // The gateway's point must include every change that it gets, or it would not notice their loss.
+  StorePoint point = last;
+  if (!changed.records.empty() && changed.records.back().version > last.version) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto later, vault_.store().Last());
+    point = later.version >= changed.records.back().version ? later : last;
+  }
   response.head.more = changed.more;
   response.head.count = static_cast<std::uint32_t>(changed.records.size());
   response.head.position = {.version = changed.more ? changed.records.back().version : last.version,
-                            .store_version = last.version,
-                            .store_commit = last.commit};
+                            .store_version = point.version,
+                            .store_commit = point.commit};
   AppendFeedHead(response.bytes, response.head);
   for (Vault::OpenedRecord& record : changed.records) {
     // A damaged record may have been a revocation, so report its key as not active.

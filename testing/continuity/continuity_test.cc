@@ -72,6 +72,11 @@ TEST(Continuity, FactsOfALostSiteCloseNoReconciledMarket) {
   EXPECT_EQ(RunSeed(9705).violation, "");
 }
 
+// A revocation commits while the feed is read, reaches one node, and is then lost with the site.
+TEST(Continuity, ANodeNoticesTheLossOfTheNewestChangeThatItGot) {
+  EXPECT_EQ(RunSeed(8412).violation, "");
+}
+
 TEST(Continuity, ASeedRepeatsItsRun) {
   const RunReport first = RunSeed(3);
   EXPECT_NE(RunSeed(4).duration_ns, first.duration_ns);
@@ -95,19 +100,19 @@ constexpr auto kOmissions = std::to_array<Omission>({
     {"HoldDeposit", ContinuityGuard::kHoldDeposit, 2},
     {"HoldOpenTransfers", ContinuityGuard::kHoldOpenTransfers, 2},
     {"HoldTransferResult", ContinuityGuard::kHoldTransferResult, 33},
-    {"HoldMigration", ContinuityGuard::kHoldMigration, 65},
+    {"HoldMigration", ContinuityGuard::kHoldMigration, 97},
     {"HoldDepositAddress", ContinuityGuard::kHoldDepositAddress, 18},
     {"HoldAdminPayment", ContinuityGuard::kHoldAdminPayment, 258},
     {"TimelineCustody", ContinuityGuard::kTimelineCustody, 25},
     {"TimelineIds", ContinuityGuard::kTimelineIds, 50},
-    {"TimelineMoney", ContinuityGuard::kTimelineMoney, 142},
+    {"TimelineMoney", ContinuityGuard::kTimelineMoney, 350},
     {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 62},
-    {"StartIds", ContinuityGuard::kStartIds, 392},
-    {"StartAddresses", ContinuityGuard::kStartAddresses, 856},
+    {"StartIds", ContinuityGuard::kStartIds, 536},
+    {"StartAddresses", ContinuityGuard::kStartAddresses, 984},
     {"StartWitnesses", ContinuityGuard::kStartWitnesses, 56},
-    {"StartRevocations", ContinuityGuard::kStartRevocations, 376},
-    {"PointCheck", ContinuityGuard::kPointCheck, 217},
-    {"OffsiteFork", ContinuityGuard::kOffsiteFork, 311},
+    {"StartRevocations", ContinuityGuard::kStartRevocations, 552},
+    {"PointCheck", ContinuityGuard::kPointCheck, 761},
+    {"OffsiteFork", ContinuityGuard::kOffsiteFork, 583},
     {"TransferHash", ContinuityGuard::kTransferHash, 1896},
     {"AdoptNewerMap", ContinuityGuard::kAdoptNewerMap, 258},
     {"ActionOnce", ContinuityGuard::kActionOnce, 51},
