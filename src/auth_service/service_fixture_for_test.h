@@ -3,11 +3,15 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
+#include <cstddef>
 #include <memory>
 #include <string>
 
 #include "auth_service/auth_service.h"
+#include "auth_service/credentials/totp.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 #include "testing/support/temporary_directory.h"
 
@@ -40,6 +44,11 @@ class ServiceTest : public testing::Test {
   void Register(const std::string& name = "alice") {
     const auto user = users().Register(caller_, name, kPassword);
     ASSERT_TRUE(user) << user.error().message;
+  }
+  [[nodiscard]] std::string CodeOf(const std::string& digits) const {
+    std::array<std::byte, kTotpSecretBytes> secret{};
+    EXPECT_TRUE(HexDecode(digits, secret));
+    return TotpCode(secret, clock_.WallNs() / kNsPerSecond);
   }
   // Returns the error code; 0: no error.
   template <class T>

@@ -202,10 +202,13 @@ class Repair {
     if (!user) {
       return Announce(transaction, change.api_key, change.account.value());
     }
-    if (known.held_until_ms > user->held_until_ms) {
-      // The store has the credentials from before a reset, which a thief may know.
-      user->held_until_ms = known.held_until_ms;
+    user->held_until_ms = std::max(user->held_until_ms, known.held_until_ms);
+    if (known.credentials_ms != 0 &&
+        std::ranges::count(user->credential_changes_ms, known.credentials_ms) == 0) {
+      // The store has gone back to earlier credentials, which a thief may know and have used.
+      NoteCredentialChange(*user, known.credentials_ms);
       user->password.clear();
+      EndSessions(transaction, *user, [](const UserSession&) { return true; });
       for (const std::string& api_key : std::vector(user->keys)) {
         if (auto key = ReadKeyRecord(transaction, api_key);
             key && key->login_ms > report_.contact_ms) {

@@ -152,6 +152,42 @@ TEST_F(StoreRepairTest, NoKeyOfARevivedSessionOrPasswordOutlastsTheRepair) {
   }
 }
 
+TEST_F(StoreRepairTest, AReplacedPasswordStaysInvalidEvenIfAThiefChangesItFirst) {
+  const auto change_password = [this](const std::string& name, std::string_view password) {
+    const LoggedIn who = users().Authenticate(LogIn(name).access_token).value();
+    ASSERT_TRUE(users().ChangePassword(caller_, who, kPassword, password, ""));
+  };
+  NewUser("bob");
+  NewUser("dora");
+  NewUser("erik");
+  change_password("erik", "changed before the backup");
+  BackUp();
+  change_password("alice", "a thief knew the old one");
+  change_password("bob", "a thief knew the old one");
+  LoseStore();
+  change_password("bob", "chosen by the thief");
+  change_password("dora", "changed after the restore");
+
+  Connect();
+  EXPECT_EQ(Code(users().LogIn(caller_, "alice", kPassword, "")), -9103);
+  EXPECT_EQ(Code(users().LogIn(caller_, "bob", "chosen by the thief", "")), -9103);
+  EXPECT_TRUE(users().LogIn(caller_, "dora", "changed after the restore", ""));
+  EXPECT_TRUE(users().LogIn(caller_, "erik", "changed before the backup", ""));
+  ASSERT_TRUE(users().ResetPassword(caller_, "alice", "set by an operator", false));
+  Connect();
+  EXPECT_TRUE(users().LogIn(caller_, "alice", "set by an operator", ""));
+}
+
+TEST_F(StoreRepairTest, APasswordAloneDoesNotLogInAfterItsAuthenticatorIsLost) {
+  BackUp();
+  const LoggedIn who = users().Authenticate(LogIn().access_token).value();
+  const std::string secret = users().OfferTotp(caller_, who, kPassword).value();
+  ASSERT_TRUE(users().ConfirmTotp(caller_, who, CodeOf(secret)));
+  LoseStore();
+  Connect();
+  EXPECT_EQ(Code(users().LogIn(caller_, "alice", kPassword, "")), -9103);
+}
+
 TEST_F(StoreRepairTest, ASubAccountAndItsKeyReturnToTheirUser) {
   BackUp();
   const std::uint64_t sub = users().AddAccount(caller_, "alice", "bots").value().id;

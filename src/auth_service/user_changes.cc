@@ -17,6 +17,8 @@ constexpr char kSessionsValidFrom[] = "sessions-valid-from";
 // Each new record of ended sessions removes up to this many expired ones, so that few exist at any
 // time.
 constexpr std::size_t kMaxRemovedPerWrite = 2;
+// A gateway that is further behind during a repair costs the user the password.
+constexpr std::size_t kMaxCredentialChanges = 8;
 
 }  // namespace
 
@@ -57,11 +59,20 @@ void RevokeKey(Vault::Transaction& transaction, User* user, ApiKey key) {
 void AnnounceStanding(Vault::Transaction& transaction, const User& user) {
   transaction.MarkAsRevocation();
   const std::uint64_t main_account = user.accounts.at(0).id;
-  Announce(transaction,
-           StandingChangeName(main_account, {.is_disabled = user.is_disabled,
-                                             .roles = RolesOf(user),
-                                             .held_until_ms = user.held_until_ms}),
-           main_account);
+  const Standing standing{
+      .is_disabled = user.is_disabled,
+      .roles = RolesOf(user),
+      .held_until_ms = user.held_until_ms,
+      .credentials_ms = user.credential_changes_ms.empty() ? 0 : user.credential_changes_ms.back()};
+  Announce(transaction, StandingChangeName(main_account, standing), main_account);
+}
+
+void NoteCredentialChange(User& user, std::int64_t time_ms) {
+  std::vector<std::int64_t>& changes = user.credential_changes_ms;
+  if (changes.size() == kMaxCredentialChanges) {
+    changes.erase(changes.begin());
+  }
+  changes.push_back(time_ms);
 }
 
 void SetUserDisabled(Vault::Transaction& transaction, User& user, bool disabled) {

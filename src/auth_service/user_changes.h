@@ -32,8 +32,10 @@ void Announce(Vault::Transaction& transaction, const std::string& name, std::uin
 
 // `user` may be null, for a key without an owner.
 void RevokeKey(Vault::Transaction& transaction, User* user, ApiKey key);
-// Tells the gateways whether the user is disabled, the user's roles and any hold on withdrawals.
+// Tells the gateways the user's Standing.
 void AnnounceStanding(Vault::Transaction& transaction, const User& user);
+// Notes the time of a change of password or authenticator. The caller announces the standing.
+void NoteCredentialChange(User& user, std::int64_t time_ms);
 // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
 void SetUserDisabled(Vault::Transaction& transaction, User& user, bool disabled);
 // Removes the roles that the user no longer has from the keys, and ends the sessions with one. A key

@@ -37,6 +37,8 @@ std::string ToJson(const User& user) {
     json.Field("offeredTotp", user.offered_totp_secret);
     json.Field("totpStep", user.totp_step);
     json.ListField("recovery", user.recovery_hashes);
+    json.ObjectsField("credentialChanges", user.credential_changes_ms,
+                      [&](std::int64_t time_ms) { json.Field("time", time_ms); });
     json.ObjectsField("accounts", user.accounts, [&](const UserAccount& account) {
       json.Field("id", account.id);
       json.Field("label", account.label);
@@ -74,6 +76,9 @@ User UserFromJson(std::string_view text) {
     fields.Take("offeredTotp", user.offered_totp_secret);
     fields.Take("totpStep", user.totp_step);
     fields.Take("recovery", user.recovery_hashes);
+    fields.TakeEach("credentialChanges", [&](const JsonReader& parts) {
+      parts.Take("time", user.credential_changes_ms.emplace_back());
+    });
     fields.TakeEach("accounts", [&](const JsonReader& parts) {
       UserAccount& account = user.accounts.emplace_back();
       parts.Take("id", account.id);

@@ -53,6 +53,9 @@ struct User {
   std::string offered_totp_secret = {};  // not yet confirmed
   std::int64_t totp_step = 0;            // step of the last code that was used
   std::vector<std::string> recovery_hashes = {};
+  // The times of the last few changes of password or authenticator, in the order in which the store
+  // learned of them. A gateway that knows another one shows that the store has lost it.
+  std::vector<std::int64_t> credential_changes_ms = {};
   // The first is the user's main account; the others are sub-accounts.
   std::vector<UserAccount> accounts = {};
   std::vector<UserSession> sessions = {};

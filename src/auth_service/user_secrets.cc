@@ -41,9 +41,16 @@ std::string Upper(std::string_view text) {
   return upper;
 }
 
-// Each reset moves the time on, so that a gateway's copy shows whether the store has seen it.
-void HoldWithdrawals(Transaction& transaction, User& user, std::int64_t hold_ms) {
-  user.held_until_ms = std::max(user.held_until_ms + 1, transaction.NowMs() + hold_ms);
+// Each change gets a time of its own, so that a gateway's copy shows whether the store has seen it.
+void AnnounceNewCredentials(Transaction& transaction, User& user, std::int64_t hold_ms = 0) {
+  std::int64_t time_ms = transaction.NowMs();
+  for (const std::int64_t earlier_ms : user.credential_changes_ms) {
+    time_ms = std::max(time_ms, earlier_ms + 1);
+  }
+  NoteCredentialChange(user, time_ms);
+  if (hold_ms != 0) {
+    user.held_until_ms = std::max(user.held_until_ms, transaction.NowMs() + hold_ms);
+  }
   AnnounceStanding(transaction, user);
 }
 
@@ -142,6 +149,7 @@ AuthResult<std::string> UserService::ChangePassword(const Caller& caller, const 
                       user.password = hash;
                       EndSessions(transaction, user,
                                   [&](const UserSession& one) { return one.id != who.session; });
+                      AnnounceNewCredentials(transaction, user);
                       return true;
                     });
 }
@@ -177,7 +185,7 @@ AuthResult<std::vector<std::string>> UserService::ConfirmTotp(const Caller& call
   std::ranges::generate(codes, NewRecoveryCode);
   const auto confirmed = ChangeUser(
       caller, "CONFIRM_TOTP", who.user.name,
-      [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
+      [&](Transaction& transaction, User& user) -> AuthResult<bool> {
         if (user.offered_totp_secret.empty()) {
           return Refuse(AuthErrorKind::kConflict, "Request a secret for the authenticator first.");
         }
@@ -191,6 +199,7 @@ AuthResult<std::vector<std::string>> UserService::ConfirmTotp(const Caller& call
         user.recovery_hashes.clear();
         std::ranges::transform(codes, std::back_inserter(user.recovery_hashes),
                                [](const std::string& one) { return Fingerprint(one); });
+        AnnounceNewCredentials(transaction, user);
         return true;
       });
   if (!confirmed) {
@@ -217,7 +226,7 @@ AuthResult<std::string> UserService::RemoveTotp(const Caller& caller, const Logg
                       }
                       user.totp_secret.clear();
                       user.recovery_hashes.clear();
-                      HoldWithdrawals(transaction, user, kDefaultHoldMs);
+                      AnnounceNewCredentials(transaction, user, kDefaultHoldMs);
                       return true;
                     });
 }
@@ -233,7 +242,7 @@ AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const s
                     [&](Transaction& transaction, User& user) -> AuthResult<bool> {
                       user.password = hash;
                       EndSessions(transaction, user, [](const UserSession&) { return true; });
-                      HoldWithdrawals(transaction, user, hold_ms);
+                      AnnounceNewCredentials(transaction, user, hold_ms);
                       if (without_totp) {
                         user.totp_secret.clear();
                         user.recovery_hashes.clear();

@@ -3,14 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <array>
 #include <string>
 #include <thread>
 #include <vector>
 
-#include "auth_service/credentials/totp.h"
 #include "auth_service/service_fixture_for_test.h"
-#include "base/hex.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -31,11 +28,6 @@ class UserServiceTest : public ServiceTest {
     const auto who = users().Authenticate(tokens.access_token);
     EXPECT_TRUE(who);
     return who.value_or(LoggedIn());
-  }
-  [[nodiscard]] std::string CodeOf(const std::string& digits) const {
-    std::array<std::byte, kTotpSecretBytes> secret{};
-    EXPECT_TRUE(HexDecode(digits, secret));
-    return TotpCode(secret, clock_.WallNs() / kNsPerSecond);
   }
 };
 

@@ -92,17 +92,19 @@ std::optional<AccountId> ToReservedAccount(const KeyChange& change) {
 
 std::string StandingChangeName(std::uint64_t main_account, const Standing& standing) {
   return kStandingMark + std::to_string(main_account) + (standing.is_disabled ? ":1:" : ":0:") +
-         std::to_string(standing.roles) + ":" + std::to_string(standing.held_until_ms);
+         std::to_string(standing.roles) + ":" + std::to_string(standing.held_until_ms) + ":" +
+         std::to_string(standing.credentials_ms);
 }
 
 std::optional<Standing> ToStanding(const KeyChange& change) {
-  const auto numbers = NumbersIn<4>(change.api_key, kStandingMark);
+  const auto numbers = NumbersIn<5>(change.api_key, kStandingMark);
   if (!numbers || change.account.IsNone()) {
     return std::nullopt;
   }
   return Standing{.is_disabled = (*numbers)[1] != 0,
                   .roles = static_cast<std::uint32_t>((*numbers)[2]),
-                  .held_until_ms = (*numbers)[3]};
+                  .held_until_ms = (*numbers)[3],
+                  .credentials_ms = (*numbers)[4]};
 }
 
 std::string SubAccountChangeName(std::uint64_t sub_account) {

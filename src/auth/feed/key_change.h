@@ -86,11 +86,12 @@ struct IssuedAccount {
 [[nodiscard]] std::optional<AccountId> ToReservedAccount(const KeyChange& change);
 
 // What limits a user beyond the keys; `account` is the main account. A user has such a change only
-// after an operator's action or a reset. It is never active.
+// after an operator's action or a change of credentials. It is never active.
 struct Standing {
   bool is_disabled = false;
   std::uint32_t roles = 0;
-  std::int64_t held_until_ms = 0;  // no withdrawals until then
+  std::int64_t held_until_ms = 0;   // no withdrawals until then
+  std::int64_t credentials_ms = 0;  // when the password or authenticator last changed; 0: never
 };
 [[nodiscard]] std::string StandingChangeName(std::uint64_t main_account, const Standing& standing);
 [[nodiscard]] std::optional<Standing> ToStanding(const KeyChange& change);
