@@ -1987,7 +1987,7 @@ components:
         moneyWaits: {type: boolean}
         held: {type: boolean}
         awaitsCoordinator: {type: boolean, description: Markets and money wait until it has confirmed a start}
-        awaitsRevocations: {type: boolean, description: Nodes that have started refuse the keys of the Auth service}
+        awaitsRevocations: {type: boolean, description: "The peers have not confirmed the keys since a start, so those may be on hold"}
         awaitsSecondSite: {type: boolean}
         closedMarkets: {type: integer}
         lastAction: {type: integer, description: The last action of the Coordinator's queue that this log has}

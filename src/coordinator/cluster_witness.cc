@@ -63,9 +63,14 @@ void ClusterWitness::Follow(const PartitionMap& map) {
 }
 
 void ClusterWitness::CheckOwnKeys() {
-  if (std::ranges::includes(with_keys_, clusters_)) {
-    may_lack_revocations_ = false;
-  }
+  const auto any_cluster = [this](bool (TimelineState::*waits)() const) {
+    return std::ranges::any_of(clusters_, [&](const std::string& cluster) {
+      const auto polled = polled_states_.find(cluster);
+      return polled == polled_states_.end() || (polled->second.*waits)();
+    });
+  };
+  has_revocations_ = has_revocations_ || !any_cluster(&TimelineState::AwaitsRevocations);
+  may_lack_revocations_ = !has_revocations_ && any_cluster(&TimelineState::HoldsKeys);
 }
 
 void ClusterWitness::OnConflict(const std::string& cluster, std::uint64_t era) {
@@ -89,10 +94,9 @@ void ClusterWitness::Poll(const std::string& cluster) {
     } else {
       latest_.erase(cluster);
     }
-    if (facts.state.AwaitsRevocations()) {
-      with_keys_.erase(cluster);
-    } else {
-      with_keys_.insert(cluster);
+    // A failed poll does not show that the cluster has its revocations.
+    if (response.status == kHttpOk || !polled_states_.contains(cluster)) {
+      polled_states_[cluster] = facts.state;
     }
     CheckOwnKeys();
     const bool is_rejected = response.status / 100 == 4;

@@ -47,7 +47,8 @@ class ClusterWitness {
   void OnQueue(const std::vector<ActionQueue::Due>& queue) { queue_ = queue; }
 
   [[nodiscard]] const Latest& latest() const { return latest_; }
-  // True from the start until each cluster has been polled, and none awaits revocations.
+  // True until each cluster has been polled, and then while one holds its keys. Stays false once no
+  // cluster awaits revocations.
   // Threads: any.
   [[nodiscard]] bool MayLackRevocations() const { return may_lack_revocations_; }
 
@@ -88,8 +89,9 @@ class ClusterWitness {
   Latest latest_;
   std::map<std::string, Latest> latest_at_wait_;  // by cluster: latest_ when it last waited
   KeyHandover keys_;
-  std::set<std::string> with_keys_;  // the clusters whose last poll showed no wait for revocations
-  std::atomic<bool> may_lack_revocations_{calls_.MaySend()};
+  std::map<std::string, TimelineState> polled_states_;  // by cluster; blank if no poll has succeeded
+  bool has_revocations_ = !calls_.MaySend();
+  std::atomic<bool> may_lack_revocations_{!has_revocations_};
   std::uint64_t era_ = 0;
   std::vector<ClusterFacts> compared_;
   bool is_comparing_ = false;

@@ -52,7 +52,7 @@ std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, const KeyH
                                                       .headers = {{"X-MBX-APIKEY", key.api_key}},
                                                       .body = {}});
   if (hold != nullptr) {
-    request->headers.emplace_back(kPassHeader, hold->PassFor(HexEncode(mac)));
+    request->headers.emplace_back(kPassHeader, hold->pass().For(HexEncode(mac)));
   }
   if (method == HttpMethod::kGet) {
     request->target.append("?").append(text);

@@ -78,7 +78,7 @@ RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& re
     return {.kind = RecordResponse::Kind::kOldRules};
   }
   RecordResponse response{.may_lack_revocations = request.service == RecordService::kAuth &&
-                                                  engine.Timeline().AwaitsRevocations(),
+                                                  engine.Timeline().HoldsKeys(),
                           .timeline = engine.Timeline().id};
   if (const ServiceRecords* const records = engine.records(); records != nullptr) {
     ReadRecordTable(records->Of(request.service), request, response);

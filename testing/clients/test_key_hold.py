@@ -5,6 +5,7 @@ import json
 import signal
 import time
 
+import pytest
 import requests
 from binary_client import BinaryClient
 from bundled_exchange import BundledExchange, Customer
@@ -19,10 +20,12 @@ UNITS = ("auth", "node", "coordinator")
 ON_HOLD = "checking its API keys"
 
 
-def restart_with_copy(host, source, target):
+def restart_with_copy(host, source, target, leaves_trace=False):
     for unit in UNITS:
         host.units[unit].kill()
-    run("sh", "-ec", f"rm -rf {target}; cp -a {source} {target}; rm -f {target}/lib/lockstep/original", cwd=host.root)
+    run("sh", "-ec", f"rm -rf {target}; cp -a {source} {target}", cwd=host.root)
+    if not leaves_trace:
+        (host.root / target / "lib/lockstep/original").unlink(missing_ok=True)
     for unit in UNITS:
         host.start(unit)
     for unit in UNITS:
@@ -108,3 +111,43 @@ def test_a_key_that_a_revived_session_creates_after_the_hold_ends_with_the_repai
         peer.units["node"].running.send_signal(signal.SIGCONT)
         wait_until(lambda: send(home.address(), key, "GET", "/api/v3/account").status_code == 401, "the repair")
         alice.balances()
+
+
+@pytest.mark.parametrize("witness", ["the copied directory", "a connector"])
+def test_after_a_known_loss_only_the_peers_or_the_operator_end_the_hold(tmp_path, witness):
+    with BundledExchange(tmp_path, 1) as site:
+        site.open()
+        home, peer = site.hosts
+        node, admin, log = home.address(), site.keys["admin"], tmp_path / "A0-node.log"
+        config = home.root / "etc/lockstep/node.toml"
+        config.write_text(config.read_text().replace("[timelines]\n", "[timelines]\nwitness_wait_seconds = 1\n"))
+        alice = Customer(site, "alice")
+        key = {"apiKey": alice.api.key, "apiSecret": alice.api.secret.decode()}
+        restart_with_copy(home, "var", "snapshot")
+        alice.auth("DELETE", f"key?apiKey={alice.api.key}", also=404)
+        wait_until(lambda: send(peer.address(), key, "GET", "/api/v3/account").status_code == 401, "the revocation")
+
+        def show_point(point):
+            query = f"timestamp={time.time_ns() // 10**6}"
+            signature = hmac.new(admin["apiSecret"].encode(), query.encode(), "sha256").hexdigest()
+            return requests.get(f"http://{node}/admin/v1/timeline?{query}&signature={signature}",
+                                headers={"X-MBX-APIKEY": admin["apiKey"], "X-Lockstep-Point": point}, timeout=TIMEOUT_S)
+
+        point = wait_until(lambda: show_point("none").headers.get("X-Lockstep-Point"), "a point")
+        peer.vanish(silently=True)
+        restart_with_copy(home, "snapshot", "var", leaves_trace=witness == "the copied directory")
+        site.leader()
+        if witness == "a connector":
+            wait_until(lambda: send(node, key, "GET", "/api/v3/account").ok, "the start to give up on its witnesses")
+            wait_until(lambda: ON_HOLD in show_point(point).text, "the timeline")
+        # The wait for the witnesses has a timer, which must not end this hold.
+        since = time.monotonic()
+        wait_until(lambda: ON_HOLD not in send(node, key, "GET", "/api/v3/account").text or time.monotonic() > since + 2, "two waits")
+        assert ON_HOLD in send(node, key, "GET", "/api/v3/account").text, log.read_text()
+        assert ON_HOLD in send(home.address("coordinator"), admin, "PUT", "/admin/v1/account/status", accountId=alice.account, status="ACTIVE").text
+
+        end_hold = f"lockstep admin --http {node} --keys cluster/keys.json key end-hold --feed-secret "
+        with pytest.raises(AssertionError, match="the nodes' feed secret"):
+            home.follow([end_hold + "/var/lib/lockstep-auth/master.key"])
+        home.follow([end_hold + "/etc/lockstep/feed.secret"])
+        assert send(node, admin, "GET", "/admin/v1/timeline").json()["moneyWaits"]

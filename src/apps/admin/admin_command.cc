@@ -68,6 +68,7 @@ void AddAdminKeyCommands(const AdminBuilder& build) {
     }
     return worst;
   });
+  AddEndHoldCommand(build, key);
 }
 
 void AddAuditCommands(const AdminBuilder& build) {

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "apps/admin/json_table.h"
+#include "auth/key_hold.h"
 #include "base/os/shell_command.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
@@ -263,12 +264,15 @@ std::string UnfinishedText(const std::string& json) {
 }
 
 std::string AdminErrorText(int status, const std::string& json) {
+  constexpr std::string_view kHoldAdvice =
+      " Start the Coordinator, the Auth service and all clusters. If one is gone for good, run "
+      "`lockstep admin key end-hold` with the nodes' feed secret.";
   rapidjson::Document error;
   if (!ParseJson(json, error) || !error.IsObject()) {
     return fmt::format("HTTP {}: {}", status, json);
   }
-  return fmt::format("HTTP {}, code {}: {}", status, MemberText(error, "code"),
-                     MemberText(error, "msg"));
+  return fmt::format("HTTP {}, code {}: {}{}", status, MemberText(error, "code"),
+                     MemberText(error, "msg"), json.contains(kOnHoldText) ? kHoldAdvice : "");
 }
 
 }  // namespace lockstep

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -15,6 +16,7 @@
 #include "apps/common/command_error.h"
 #include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
+#include "auth/crypto/master_key.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
@@ -24,6 +26,7 @@
 #include "coordinator/procedures/reconcile_procedure.h"
 #include "net/http_request.h"
 #include "protocol/text/json_writer.h"
+#include "reconciliation/cluster_facts.h"
 #include "reconciliation/reconciler.h"
 #include "routing/partition_map.h"
 
@@ -133,7 +136,44 @@ int RunReconcile(const VenueContext& context, MoneyOptions options, const CLI::O
                                                                                       : kExitFailed;
 }
 
+int EndKeyHold(const AdminArguments& arguments, const std::string& secret_path) {
+  const auto secret = MasterKey::Load(secret_path);
+  if (!secret) {
+    PrintError("admin", secret.error().message());
+    return kExitBadInput;
+  }
+  OperatorClient client(arguments.http, FindOperatorKey(arguments.keys));
+  client.ShowPass(*secret);
+  const auto page = client.Send(RestMethod::kGet, kTimelinePath, {});
+  ClusterFacts facts;
+  if (!page || page->status != kHttpOk) {
+    return PrintAdminResponse(arguments, page, AdminView::kAction);
+  }
+  if (const Status read = AddTimelinePage(page->body, facts); !read.ok()) {
+    return FailCommand("admin", read);
+  }
+  if (!facts.state.AwaitsRevocations()) {
+    return FailCommand("admin", "this cluster awaits no revocations");
+  }
+  RestParameters step;
+  step.Add("step", "PROCEED").Add("confirmsKeys", "true").Add("timeline", facts.state.id);
+  step.Add("position", static_cast<std::uint64_t>(facts.position));
+  return PrintAdminResponse(arguments, client.Send(RestMethod::kPost, kTimelinePath, step),
+                            AdminView::kAction);
+}
+
 }  // namespace
+
+void AddEndHoldCommand(const AdminBuilder& build, CLI::App& key) {
+  CLI::App& command = *key.add_subcommand(
+      "end-hold", "Accept a cluster's keys after a loss, although revocations may be missing");
+  const auto secret_path = std::make_shared<std::string>();
+  command.add_option("--feed-secret", *secret_path, "File with the nodes' [auth] secret")
+      ->required();
+  build.Calls(command, [arguments = build.arguments(), secret_path] {
+    return EndKeyHold(*arguments, *secret_path);
+  });
+}
 
 void AddReconcileCommand(const AdminBuilder& build) {
   CLI::App& command = build.Command(

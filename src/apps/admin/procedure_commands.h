@@ -9,6 +9,7 @@
 namespace lockstep {
 
 void AddReconcileCommand(const AdminBuilder& build);
+void AddEndHoldCommand(const AdminBuilder& build, CLI::App& key);
 // The last part of `cluster drain --funds`. Returns an exit code.
 [[nodiscard]] int MoveFreeBalances(const AdminArguments& arguments, const std::string& from,
                                    const std::string& to);

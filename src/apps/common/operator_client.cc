@@ -7,7 +7,6 @@
 #include <thread>
 #include <utility>
 
-#include "auth/key_hold.h"
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "net/address.h"
@@ -61,7 +60,8 @@ OperatorClient::OperatorClient(std::string address, Result<Credentials> key)
 
 Result<RestResponse> OperatorClient::Send(RestMethod method, std::string_view path,
                                           const RestParameters& parameters) {
-  return AwaitKey([&] { return FollowRedirects(method, path, parameters); });
+  const auto send = [&] { return FollowRedirects(method, path, parameters); };
+  return pass_ ? send() : AwaitKey(send);
 }
 
 Result<RestResponse> OperatorClient::FollowRedirects(RestMethod method, std::string_view path,
@@ -120,8 +120,12 @@ Result<RestRequest> OperatorClient::Sign(RestMethod method, std::string_view pat
                                          const RestParameters& parameters,
                                          std::uint32_t recv_window_ms) const {
   LOCKSTEP_RETURN_IF_ERROR(CheckKey());
-  return MakeSignedRequest(method, path, parameters, *key_, SystemClock().WallNs() / kNsPerUs,
-                           recv_window_ms);
+  RestRequest request = MakeSignedRequest(method, path, parameters, *key_,
+                                          SystemClock().WallNs() / kNsPerUs, recv_window_ms);
+  if (pass_) {
+    request.pass = pass_->For(request.target.substr(request.target.rfind('=') + 1));
+  }
+  return request;
 }
 
 Result<RestResponse> OperatorClient::SendOnce(const RestRequest& request, std::int64_t timeout_ms) {

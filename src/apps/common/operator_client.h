@@ -7,10 +7,13 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 
+#include "auth/crypto/master_key.h"
+#include "auth/key_hold.h"
 #include "base/status.h"
 #include "client/credentials.h"
 #include "client/rest/rest_client.h"
@@ -22,6 +25,9 @@ class OperatorClient {
  public:
   // If `key` is an error, every request fails with its message.
   OperatorClient(std::string address, Result<Credentials> key);
+
+  // Lets all further requests through a hold on keys.
+  void ShowPass(const MasterKey& feed_secret) { pass_.emplace(feed_secret); }
 
   // Follows redirects, but never from TLS to plain HTTP.
   [[nodiscard]] Result<RestResponse> Send(RestMethod method, std::string_view path,
@@ -50,6 +56,7 @@ class OperatorClient {
 
   const std::string first_address_;
   const Result<Credentials> key_;
+  std::optional<HoldPass> pass_;
   std::string address_;
   std::unique_ptr<RestClient> client_;
 };

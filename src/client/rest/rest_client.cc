@@ -37,6 +37,9 @@ HttpHeaders HeadersOf(const RestRequest& request) {
   if (!request.point.empty()) {
     headers.emplace_back(kPointHeader, request.point);
   }
+  if (!request.pass.empty()) {
+    headers.emplace_back(kPassHeader, request.pass);
+  }
   return headers;
 }
 

@@ -38,6 +38,7 @@ struct RestRequest {
   // The target without signedRoute, for a server of release 0.3; empty: `target` has none.
   std::string target_without_route{};
   std::string point{};  // see protocol/timeline/log_point.h; empty: the sender is no witness
+  std::string pass{};   // see KeyHold; empty: none
 };
 
 [[nodiscard]] RestRequest MakePublicRequest(std::string_view path,

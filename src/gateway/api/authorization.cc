@@ -24,6 +24,7 @@
 #include "base/time_units.h"
 #include "gateway/authenticator.h"
 #include "protocol/decimal.h"
+#include "protocol/timeline/log_point.h"
 
 namespace lockstep {
 namespace {
@@ -319,7 +320,7 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
   if (!required.IsMetBy(found->permissions) || !found->addresses.Admits(required.peer)) {
     return reject(ErrorKind::kRejectedApiKey);
   }
-  if (IsOnHold(keys_, key) && !keys_.hold()->IsPass(headers.pass, text.signature)) {
+  if (IsOnHold(keys_, key) && !keys_.hold()->pass().Verify(headers.pass, text.signature)) {
     return reject(ErrorKind::kKeyOnHold);
   }
   CheckTime(wall_ns, reader);

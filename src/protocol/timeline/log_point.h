@@ -14,6 +14,7 @@ namespace lockstep {
 
 inline constexpr std::string_view kPointHeader = "X-Lockstep-Point";
 inline constexpr std::string_view kTimelineHeader = "X-Lockstep-Timeline";
+inline constexpr std::string_view kPassHeader = "X-Lockstep-Pass";  // see auth/key_hold.h
 // What a witness sends until it has a point.
 inline constexpr std::string_view kNoPoint = "none";
 

@@ -80,6 +80,11 @@ struct TimelineState {
   [[nodiscard]] bool AwaitsReconciliation() const {
     return money_waits != 0 || is_held != 0 || HasMarketsClosedByLoss();
   }
+  // A start that gives up on the Coordinator lets the keys in, but only while no loss is known.
+  [[nodiscard]] bool HoldsKeys() const {
+    return AwaitsRevocations() && ((awaited_witnesses & kTimelineCoordinator) != 0 ||
+                                   money_waits != 0 || HasMarketsClosedByLoss());
+  }
   [[nodiscard]] bool SuspendsWithdrawals() const { return is_held != 0 || AwaitsWitness(); }
 };
 

@@ -101,25 +101,32 @@ void TimelineKeeper::Step(std::int64_t monotonic_ns) {
   if (!progress_ns_ || std::exchange(last_position_, now.position) != now.position) {
     progress_ns_ = monotonic_ns;
   }
-  is_log_stalled_ = monotonic_ns - *progress_ns_ >= parts_.witness_wait_ns;
-  if (!LeadsAndAwaits(kTimelineWaits, now)) {
+  is_log_stalled_ =
+      now.epoch == 0 && monotonic_ns - *progress_ns_ >= parts_.witness_wait_ns;
+  if (!LeadsAndAwaits(kTimelineWitnesses, now)) {
     wait_ends_ns_.reset();
   } else if (!wait_ends_ns_) {
     LogInfo("timeline", "waiting for the witnesses to confirm this start");
     wait_ends_ns_ = monotonic_ns + parts_.witness_wait_ns;
   } else if (monotonic_ns >= *wait_ends_ns_) {
     LogWarning("timeline", "the wait ends, although {} has not confirmed this start",
-               LeadsAndAwaits(kTimelineCoordinator | kTimelineRevocations, now)
+               LeadsAndAwaits(kTimelineCoordinator, now)
                    ? "the Coordinator"
                    : "the second site");
-    EndWait(kTimelineWaits, now);
+    EndWait(kTimelineWitnesses, now);
   }
 }
 
 bool TimelineKeeper::MayLackRevocations() const {
+  if (has_revocations_) {
+    return false;
+  }
   const std::scoped_lock lock(mutex_);
-  return parts_.started_ns && (parts_.witnesses & kTimelineCoordinator) != 0 && !is_log_stalled_ &&
-         (parts_.progress().time_ns < *parts_.started_ns || view_.state.AwaitsRevocations());
+  const bool is_start_logged = parts_.progress().time_ns >= parts_.started_ns;
+  if (is_start_logged && !view_.state.AwaitsRevocations()) {
+    has_revocations_ = true;
+  }
+  return !is_log_stalled_ && (!is_start_logged || view_.state.HoldsKeys());
 }
 
 void TimelineKeeper::AskSecondSite(OffsitePosition& offsite) {

@@ -6,10 +6,11 @@
 //
 // A disk snapshot that is put back leaves no trace, but the nodes must start again. So a node that
 // guards starts also logs a run if no entry is as new as its process. That run waits for the
-// witnesses, and the leader ends the wait if they stay silent.
+// witnesses, and the leader opens the markets if they stay silent.
 // Threads: any.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -95,6 +96,9 @@ class TimelineKeeper final : public TimelineListener {
   bool Submit(const TimelineRequest& step) const;
 
   const Parts parts_;
+  // Final, because a running process forgets no revocation.
+  mutable std::atomic<bool> has_revocations_{!parts_.started_ns ||
+                                             (parts_.witnesses & kTimelineCoordinator) == 0};
   mutable std::mutex mutex_;  // guards the members below
   TimelineView view_;
   LossNote loss_;
