@@ -94,10 +94,12 @@ void ClusterWitness::Poll(const std::string& cluster) {
     } else {
       latest_.erase(cluster);
     }
-    // A failed poll does not show that the cluster has its revocations.
-    if (response.status == kHttpOk || !polled_states_.contains(cluster)) {
-      polled_states_[cluster] = facts.state;
-    }
+    // A silent cluster holds no keys, but may still await revocations when it returns.
+    TimelineState& state = polled_states_[cluster];
+    state.DismissWitnesses();
+    state = response.status == kHttpOk
+                ? facts.state
+                : TimelineState{.awaited_witnesses = state.awaited_witnesses};
     CheckOwnKeys();
     const bool is_rejected = response.status / 100 == 4;
     loop_.After(is_rejected ? kPauseAfterRejection : kWitnessInterval,

@@ -89,7 +89,7 @@ class ClusterWitness {
   Latest latest_;
   std::map<std::string, Latest> latest_at_wait_;  // by cluster: latest_ when it last waited
   KeyHandover keys_;
-  std::map<std::string, TimelineState> polled_states_;  // by cluster; blank if no poll has succeeded
+  std::map<std::string, TimelineState> polled_states_;  // by cluster
   bool has_revocations_ = !calls_.MaySend();
   std::atomic<bool> may_lack_revocations_{!has_revocations_};
   std::uint64_t era_ = 0;

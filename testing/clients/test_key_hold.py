@@ -2,7 +2,6 @@
 
 import hmac
 import json
-import signal
 import time
 
 import pytest
@@ -61,7 +60,7 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         alice.auth("DELETE", "session", also=401)
         wait_until(lambda: send(peer.address(), key, "GET", "/api/v3/account").status_code == 401, "the revocation")
 
-        peer.vanish(silently=True)
+        peer.units["node"].kill()
         restart_with_copy(home, "snapshot", "var")
         site.leader()
         assert ON_HOLD in send(node, key, "GET", "/api/v3/account").text
@@ -80,7 +79,7 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         assert ON_HOLD in send(home.address("auth"), admin, "GET", "/auth/v1/customer", accountId=bob.account).text
         assert ON_HOLD in create_key(home.address("auth"), alice.token).text
 
-        peer.units["node"].running.send_signal(signal.SIGCONT)
+        peer.start("node")
         statuses = set()
         wait_until(lambda: statuses.add(send(node, key, "GET", "/api/v3/account").status_code) or statuses - {503}, "the repair")
         assert statuses - {503} == {401}
@@ -103,12 +102,12 @@ def test_a_key_that_a_revived_session_creates_after_the_hold_ends_with_the_repai
         later = {"apiKey": bob.api.key, "apiSecret": bob.api.secret.decode()}
         wait_until(lambda: send(peer.address(), later, "GET", "/api/v3/account").ok, "the peer to know the logout")
 
-        peer.vanish(silently=True)
+        peer.units["node"].kill()
         restart_with_copy(home, "snapshot", "var")
         created = alice.auth("POST", "key", {"permissions": ["READ", "TRADE"]})
         key = {"apiKey": created["apiKey"], "apiSecret": created["secretKey"]}
         wait_until(lambda: send(home.address(), key, "GET", "/api/v3/account").ok, "the thief's key")
-        peer.units["node"].running.send_signal(signal.SIGCONT)
+        peer.start("node")
         wait_until(lambda: send(home.address(), key, "GET", "/api/v3/account").status_code == 401, "the repair")
         alice.balances()
 
@@ -123,18 +122,18 @@ def test_after_a_known_loss_only_the_peers_or_the_operator_end_the_hold(tmp_path
         config.write_text(config.read_text().replace("[timelines]\n", "[timelines]\nwitness_wait_seconds = 1\n"))
         alice = Customer(site, "alice")
         key = {"apiKey": alice.api.key, "apiSecret": alice.api.secret.decode()}
-        restart_with_copy(home, "var", "snapshot")
+        restart_with_copy(home, "var", "snapshot", leaves_trace=True)
         alice.auth("DELETE", f"key?apiKey={alice.api.key}", also=404)
         wait_until(lambda: send(peer.address(), key, "GET", "/api/v3/account").status_code == 401, "the revocation")
 
         def show_point(point):
-            query = f"timestamp={time.time_ns() // 10**6}"
+            query = f"signedRoute=GET%20/admin/v1/timeline&timestamp={time.time_ns() // 10**6}"
             signature = hmac.new(admin["apiSecret"].encode(), query.encode(), "sha256").hexdigest()
             return requests.get(f"http://{node}/admin/v1/timeline?{query}&signature={signature}",
                                 headers={"X-MBX-APIKEY": admin["apiKey"], "X-Lockstep-Point": point}, timeout=TIMEOUT_S)
 
         point = wait_until(lambda: show_point("none").headers.get("X-Lockstep-Point"), "a point")
-        peer.vanish(silently=True)
+        peer.units["node"].kill()
         restart_with_copy(home, "snapshot", "var", leaves_trace=witness == "the copied directory")
         site.leader()
         if witness == "a connector":
@@ -150,4 +149,4 @@ def test_after_a_known_loss_only_the_peers_or_the_operator_end_the_hold(tmp_path
         with pytest.raises(AssertionError, match="the nodes' feed secret"):
             home.follow([end_hold + "/var/lib/lockstep-auth/master.key"])
         home.follow([end_hold + "/etc/lockstep/feed.secret"])
-        assert send(node, admin, "GET", "/admin/v1/timeline").json()["moneyWaits"]
+        assert show_point("none").json()["moneyWaits"]

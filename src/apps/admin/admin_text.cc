@@ -265,7 +265,7 @@ std::string UnfinishedText(const std::string& json) {
 
 std::string AdminErrorText(int status, const std::string& json) {
   constexpr std::string_view kHoldAdvice =
-      " Start the Coordinator, the Auth service and all clusters. If one is gone for good, run "
+      " Start the Coordinator, the Auth service and all clusters. If one is permanently lost, run "
       "`lockstep admin key end-hold` with the nodes' feed secret.";
   rapidjson::Document error;
   if (!ParseJson(json, error) || !error.IsObject()) {

@@ -137,7 +137,7 @@ int RunReconcile(const VenueContext& context, MoneyOptions options, const CLI::O
 }
 
 int EndKeyHold(const AdminArguments& arguments, const std::string& secret_path) {
-  const auto secret = MasterKey::Load(secret_path);
+  const auto secret = MasterKey::LoadShared(secret_path);
   if (!secret) {
     PrintError("admin", secret.error().message());
     return kExitBadInput;
