@@ -1,12 +1,15 @@
-// The price levels of another venue's order book, without their quantities.
+// The price levels of another venue's order book.
 //
 // Cost: logarithmic in the number of levels.
 // Threads: not synchronised.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
-#include <set>
+#include <string>
 
 #include "feeder/wide_decimal.h"
 
@@ -23,22 +26,28 @@ class VenueBook {
 
   // A quantity of zero removes the level.
   void Set(Side side, WideDecimal price, WideDecimal quantity) {
-    std::set<WideDecimal>& levels = side == Side::kBid ? bids_ : asks_;
-    if (quantity.IsZero()) {
-      levels.erase(price);
-    } else {
-      levels.insert(price);
+    Levels& levels = side == Side::kBid ? bids_ : asks_;
+    if (const auto old = levels.extract(price)) {
+      hash_ -= old.mapped();
+    }
+    if (!quantity.IsZero()) {
+      hash_ += levels[price] = std::hash<std::string>()(price.Text() + " " + quantity.Text());
     }
   }
 
   [[nodiscard]] std::optional<WideDecimal> Mid() const {
     return bids_.empty() || asks_.empty() ? std::nullopt
-                                          : MidPrice(*bids_.rbegin(), *asks_.begin());
+                                          : MidPrice(bids_.rbegin()->first, asks_.begin()->first);
   }
+  // Equal for equal books, however they were built.
+  [[nodiscard]] std::size_t hash() const { return hash_; }
 
  private:
-  std::set<WideDecimal> bids_;
-  std::set<WideDecimal> asks_;
+  using Levels = std::map<WideDecimal, std::size_t>;  // each level's hash, by price
+
+  Levels bids_;
+  Levels asks_;
+  std::size_t hash_ = 0;
 };
 
 }  // namespace lockstep

@@ -1,5 +1,9 @@
 #include "feeder/venue_messages.h"
 
+#include <functional>
+#include <initializer_list>
+#include <iterator>
+
 #include "base/ascii.h"
 #include "base/os/text_encoding.h"
 #include "protocol/text/json_reader.h"
@@ -16,19 +20,44 @@ Result<VenueMessage> Checked(const JsonFields& fields, const VenueMessage& messa
   return fields.status().ok() ? Result<VenueMessage>(message) : std::unexpected(fields.status());
 }
 
-Result<VenueMessage> Priced(const JsonFields& fields, std::optional<WideDecimal> price,
-                            std::int64_t time_ns) {
-  return Checked(fields, {.kind = MessageKind::kPrice, .price = price, .time_ns = time_ns});
+using FieldNames = std::initializer_list<const char*>;
+
+PriceBasis BasisIn(const JsonFields& fields, PriceBasis::Kind kind, FieldNames names) {
+  std::string text;
+  for (const char* const name : names) {
+    text.append(fields.Find(name)).append(" ");
+  }
+  return {.kind = kind, .hash = std::hash<std::string>()(text)};
 }
 
-std::optional<WideDecimal> MidOrLast(JsonFields& fields, const char* bid, const char* ask,
-                                     const char* last) {
+Result<VenueMessage> Priced(const JsonFields& fields, std::optional<WideDecimal> price,
+                            std::int64_t time_ns, const PriceBasis& basis) {
+  return Checked(fields,
+                 {.kind = MessageKind::kPrice, .price = price, .time_ns = time_ns, .basis = basis});
+}
+
+Result<VenueMessage> Traded(const JsonFields& fields, std::optional<WideDecimal> price,
+                            std::int64_t time_ns, FieldNames trade) {
+  return Priced(fields, price, time_ns, BasisIn(fields, PriceBasis::Kind::kTrade, trade));
+}
+
+std::optional<WideDecimal> MidOf(JsonFields& fields, const char* bid, const char* ask) {
   const WideDecimal best_bid = fields.NumberIfAny(bid);
-  if (const auto mid = MidPrice(best_bid, fields.NumberIfAny(ask))) {
-    return mid;
+  return MidPrice(best_bid, fields.NumberIfAny(ask));
+}
+
+std::optional<WideDecimal> LastOf(JsonFields& fields, const char* last) {
+  const WideDecimal price = fields.NumberIfAny(last);
+  return price.IsZero() ? std::nullopt : std::optional(price);
+}
+
+// `book` names the best bid, the best ask, and their quantities.
+Result<VenueMessage> ReadTicker(JsonFields& fields, FieldNames book, std::int64_t time_ns) {
+  if (const auto mid = MidOf(fields, *book.begin(), *std::next(book.begin()))) {
+    return Priced(fields, mid, time_ns, BasisIn(fields, PriceBasis::Kind::kBook, book));
   }
-  const WideDecimal last_price = fields.NumberIfAny(last);
-  return last_price.IsZero() ? std::nullopt : std::optional(last_price);
+  const auto last = LastOf(fields, "last");
+  return Priced(fields, last, time_ns, BasisIn(fields, PriceBasis::Kind::kUndatedTrade, {"last"}));
 }
 
 Result<VenueMessage> VenueError(std::string_view reason) {
@@ -111,8 +140,9 @@ Result<VenueMessage> VenueReader::ReadBestPrices(JsonFields& fields, std::int64_
     return Checked(fields, {});
   }
   has_book_ = true;
-  const WideDecimal bid = fields.NumberIfAny("b");
-  return Priced(fields, MidPrice(bid, fields.NumberIfAny("a")), time_ns);
+  const auto mid = MidOf(fields, "b", "a");
+  return Priced(fields, mid, time_ns,
+                BasisIn(fields, PriceBasis::Kind::kBook, {"b", "a", "B", "A"}));
 }
 
 Result<VenueMessage> VenueReader::ReplaceBook(JsonFields& fields, const char* bids,
@@ -130,7 +160,7 @@ Result<VenueMessage> VenueReader::UpdateBook(JsonFields& fields, const char* bid
   for (const Json& level : fields.List(asks)) {
     LOCKSTEP_RETURN_IF_ERROR(SetLevel(book_, VenueBook::Side::kAsk, level, 0));
   }
-  return Priced(fields, book_.Mid(), time_ns);
+  return Priced(fields, book_.Mid(), time_ns, {.hash = book_.hash()});
 }
 
 Result<VenueMessage> VenueReader::ReadBinance(const Json& message) {
@@ -158,7 +188,7 @@ Result<VenueMessage> VenueReader::ReadBinance(const Json& message) {
     return Checked(fields, {});
   }
   const WideDecimal price = fields.Price("p");
-  return Priced(fields, price, fields.EpochTime("T"));
+  return Traded(fields, price, fields.EpochTime("T"), {"p", "T"});
 }
 
 Result<VenueMessage> VenueReader::ReadBitget(const Json& message) {
@@ -197,7 +227,7 @@ Result<VenueMessage> VenueReader::ReadBitstamp(const Json& message) {
   }
   // `price` holds the same value as a JSON number, which may be rounded.
   const WideDecimal price = fields.Price(fields.Has("price_str") ? "price_str" : "price");
-  return Priced(fields, price, fields.EpochTime("microtimestamp"));
+  return Traded(fields, price, fields.EpochTime("microtimestamp"), {"price", "microtimestamp"});
 }
 
 Result<VenueMessage> VenueReader::ReadBybit(const Json& message) {
@@ -245,11 +275,12 @@ Result<VenueMessage> VenueReader::ReadCoinbase(const Json& message) {
       LOCKSTEP_RETURN_IF_ERROR(SetLevel(
           book_, side == "buy" ? VenueBook::Side::kBid : VenueBook::Side::kAsk, change, 1));
     }
-    return Priced(fields, book_.Mid(), fields.UtcTime("time"));
+    return Priced(fields, book_.Mid(), fields.UtcTime("time"), {.hash = book_.hash()});
   }
   if (type == "ticker" && !has_book_) {
-    const auto price = MidOrLast(fields, "best_bid", "best_ask", "price");
-    return Priced(fields, price, fields.UtcTime("time"));
+    const auto mid = MidOf(fields, "best_bid", "best_ask");
+    const auto price = mid ? mid : LastOf(fields, "price");
+    return Traded(fields, price, fields.UtcTime("time"), {"price", "trade_id"});
   }
   return Checked(fields, {});
 }
@@ -293,8 +324,8 @@ Result<VenueMessage> VenueReader::ReadKraken(const Json& message) {
     if (!IsOurs(fields.Text("symbol"))) {
       return Checked(fields, {});
     }
-    const auto price = MidOrLast(fields, "bid", "ask", "last");
-    return Priced(fields, price, fields.Has("timestamp") ? fields.UtcTime("timestamp") : 0);
+    return ReadTicker(fields, {"bid", "ask", "bid_qty", "ask_qty"},
+                      fields.Has("timestamp") ? fields.UtcTime("timestamp") : 0);
   });
 }
 
@@ -329,8 +360,7 @@ Result<VenueMessage> VenueReader::ReadOkx(const Json& message) {
     if (!IsOurs(fields.Text("instId"))) {
       return Checked(fields, {});
     }
-    const auto price = MidOrLast(fields, "bidPx", "askPx", "last");
-    return Priced(fields, price, fields.EpochTime("ts"));
+    return ReadTicker(fields, {"bidPx", "askPx", "bidSz", "askSz"}, fields.EpochTime("ts"));
   });
 }
 

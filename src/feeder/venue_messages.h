@@ -29,6 +29,7 @@
 
 #include "base/status.h"
 #include "feeder/json_fields.h"
+#include "feeder/venue_activity.h"
 #include "feeder/venue_book.h"
 #include "feeder/wide_decimal.h"
 
@@ -57,6 +58,7 @@ struct VenueMessage {
   Kind kind = Kind::kOther;
   std::optional<WideDecimal> price = {};  // with kPrice; nullopt if the book has no price
   std::int64_t time_ns = 0;               // the venue's timestamp; 0 if the message has none
+  PriceBasis basis = {};                  // with kPrice
 };
 
 class VenueReader {

@@ -11,8 +11,10 @@ constexpr std::int64_t kMinQuietNs = kNsPerSecond / 2;
 
 }  // namespace
 
-VenueSession::VenueSession(const Subscription& subscription, const Clock& clock)
+VenueSession::VenueSession(const Subscription& subscription, VenueActivity& activity,
+                           const Clock& clock)
     : subscription_(subscription),
+      activity_(activity),
       clock_(clock),
       reader_(subscription.venue, subscription.symbol),
       price_(Error(StatusCode::kUnavailable,
@@ -44,12 +46,16 @@ Status VenueSession::OnMessage(std::string_view text) {
     case VenueMessage::Kind::kPrice:
       price_ns_ = message_ns_;
       confirmed_ns_ = message_ns_;
+      changed_ns_ = activity_.Note(message.basis, time_ns, now_ns);
       if (const auto price = message.price) {
         price_ = VenuePrice{.price = *price, .time_ns = time_ns};
       } else {
         price_ = Error(StatusCode::kUnavailable, "the venue's book is one-sided or crossed");
       }
       break;
+  }
+  if (price_ && now_ns - changed_ns_ >= kMaxUnchangedNs) {
+    price_ = Error(StatusCode::kUnavailable, "the venue has shown no change within 5 minutes");
   }
   return Status::Ok();
 }

@@ -3,9 +3,10 @@
 //
 // Every venue reports each change of its best prices. If it responds to a ping and has reported no
 // change, its last price still holds, so a calm market keeps a live price. A venue's gateway can
-// also keep responding after its market data has stopped, which kMaxUnchangedNs bounds.
+// also keep responding after its market data has stopped, so a price lasts only for kMaxUnchangedNs
+// after the market's last change.
 //
-// Lifetime: `subscription` and `clock` outlive the session.
+// Lifetime: the constructor's arguments outlive the session.
 // Threads: not synchronised.
 #pragma once
 
@@ -17,6 +18,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "feeder/venue_activity.h"
 #include "feeder/venue_messages.h"
 #include "feeder/venue_price.h"
 #include "feeder/venues.h"
@@ -32,7 +34,7 @@ class VenueSession {
   static constexpr std::int64_t kMaxSilenceNs = 15 * kNsPerSecond;
   static constexpr std::int64_t kMaxUnchangedNs = 5 * kNsPerMinute;
 
-  VenueSession(const Subscription& subscription, const Clock& clock);
+  VenueSession(const Subscription& subscription, VenueActivity& activity, const Clock& clock);
 
   // Errors: see VenueReader::Read.
   [[nodiscard]] Status OnMessage(std::string_view text);
@@ -47,9 +49,11 @@ class VenueSession {
   [[nodiscard]] std::string WithTime(std::string text) const;
 
   const Subscription& subscription_;
+  VenueActivity& activity_;
   const Clock& clock_;
   VenueReader reader_;
   Result<VenuePrice> price_;
+  std::int64_t changed_ns_ = 0;  // since 1970: when the price's book or trade appeared
   bool is_welcome_;
   int requests_sent_ = 0;
   // On the monotonic clock: the last message, price, price or heartbeat, and ping.

@@ -70,7 +70,7 @@ void VenueSource::Run(const std::stop_token& stop) {
 }
 
 Status VenueSource::Follow(VenueSocket& socket, const std::stop_token& stop) {
-  VenueSession session(subscription_, clock_);
+  VenueSession session(subscription_, activity_, clock_);
   while (!stop.stop_requested()) {
     while (const auto request = session.NextRequest()) {
       LOCKSTEP_RETURN_IF_ERROR(socket.Send(*request));

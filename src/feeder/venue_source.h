@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "feeder/price_source.h"
+#include "feeder/venue_activity.h"
 #include "feeder/venue_price.h"
 #include "feeder/venue_socket.h"
 #include "feeder/venues.h"
@@ -34,6 +35,7 @@ class VenueSource final : public PriceSource {
 
   const Subscription subscription_;
   const Clock& clock_;
+  VenueActivity activity_;  // only the connection's thread uses it
   std::mutex mutex_;
   Result<VenuePrice> price_;  // guarded by mutex_
   std::jthread thread_;       // last, so that it stops before the other members are destroyed
