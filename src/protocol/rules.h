@@ -102,5 +102,7 @@ inline constexpr std::uint32_t kRulesOfAuditArchives = 9;
 inline constexpr std::uint32_t kRulesOfTimelines = 9;
 // Each member takes its own snapshots. An older build takes only those that its leader logs.
 inline constexpr std::uint32_t kRulesOfOwnSnapshots = 9;
+// A running member may canvass without the others' status, because every leader has RaftRules.java.
+inline constexpr std::uint32_t kRulesOfUncheckedCanvass = 9;
 
 }  // namespace lockstep

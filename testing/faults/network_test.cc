@@ -49,6 +49,29 @@ TEST_F(FaultyNetworkTest, WinnerWhoseLogDoesNotArriveLetsAnotherWin) {
   ExpectReplaced(leader);
 }
 
+TEST_F(FaultyNetworkTest, ElectionsNeedNoHttpBetweenTheMembers) {
+  StartTraders();
+  AwaitCompleteLogs();
+  for (int member = 0; member < kNodes; ++member) {
+    const std::string members =
+        fmt::format("ip saddr {{ {}, {} }} meta l4proto tcp", MemberHost(Follower(member, 1)),
+                    MemberHost(Follower(member, 2)));
+    ASSERT_TRUE(network().Drop(member, members).ok());
+  }
+  for (int cut = 0; cut < 3; ++cut) {
+    const int leader = AwaitLeader();
+    ASSERT_TRUE(network().CutOff(leader).ok());
+    AwaitLeader(leader);
+    AwaitHeld(leader, "other nodes respond");
+    ASSERT_TRUE(network().EndCuts().ok());
+    AwaitTrading();
+    ASSERT_FALSE(HasFailure());
+  }
+  ASSERT_TRUE(network().Heal().ok());
+  AwaitCompleteLogs();
+  StopAndCompare();
+}
+
 TEST_F(FaultyNetworkTest, MemberCatchesUpBehindAFirewallThatDropsFragments) {
   StartTraders();
   const int follower = Follower(AwaitLeader());

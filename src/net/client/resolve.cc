@@ -5,9 +5,17 @@
 
 #include <array>
 #include <cerrno>
+#include <chrono>
+#include <condition_variable>
 #include <cstring>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <string>
+#include <thread>
+#include <utility>
+
+#include "base/os/numeric_host.h"
 
 namespace lockstep {
 namespace {
@@ -24,9 +32,9 @@ bool HasIpv6() {
   return fd >= 0;
 }
 
-}  // namespace
+using Resolved = Result<std::vector<SocketAddress>>;
 
-Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
+Resolved AskSystem(const Address& address) {
   addrinfo hints{};
   hints.ai_family = AF_UNSPEC;
   hints.ai_socktype = SOCK_STREAM;
@@ -57,6 +65,58 @@ Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   }
   return Error(StatusCode::kInvalidArgument, address.HostAndPort() + ": the name '" + address.host +
                                                  "' is unknown: " + gai_strerror(failed));
+}
+
+class KnownNames {
+ public:
+  Resolved Find(const Address& address) {
+    // A healthy name server responds within this time, so a moved server is found at once.
+    constexpr std::chrono::milliseconds kPatience{50};
+    std::unique_lock lock(mutex_);
+    const auto known = names_.find(address.HostAndPort());
+    if (known == names_.end()) {
+      lock.unlock();
+      Resolved found = AskSystem(address);
+      if (found) {
+        lock.lock();
+        names_.try_emplace(address.HostAndPort(), Name{.last = found});
+      }
+      return found;
+    }
+    Name& name = known->second;
+    if (!std::exchange(name.is_asked, true)) {
+      std::thread([this, address, &name] { Refresh(address, name); }).detach();
+      refreshed_.wait_for(lock, kPatience, [&name] { return !name.is_asked; });
+    }
+    return name.last;
+  }
+
+ private:
+  struct Name {
+    Resolved last;  // an error: a name server has said that the name is gone
+    bool is_asked = false;
+  };
+
+  void Refresh(const Address& address, Name& name) {
+    Resolved found = AskSystem(address);
+    const std::scoped_lock lock(mutex_);
+    if (found || found.error().code() != StatusCode::kUnavailable) {
+      name.last = std::move(found);
+    }
+    name.is_asked = false;
+    refreshed_.notify_all();
+  }
+
+  std::mutex mutex_;
+  std::condition_variable refreshed_;
+  std::map<std::string, Name> names_;  // by host and port; only settings name servers, so few
+};
+
+}  // namespace
+
+Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
+  static KnownNames& known = *new KnownNames();  // a lookup may outlast main
+  return IsNumericHost(address.host) ? AskSystem(address) : known.Find(address);
 }
 
 Result<SocketAddress> Resolve(const Address& address) {

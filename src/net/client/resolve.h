@@ -1,6 +1,7 @@
 // Resolves a server's Address to socket addresses.
 //
-// Cost: a blocking DNS lookup, which may take seconds.
+// Cost: the first lookup of a name blocks, and may take seconds. From then on, the last known
+// addresses stand in for a name server that is slow or down.
 // Threads: any.
 #pragma once
 

@@ -174,6 +174,13 @@ JoinResponse ClusterNode::MayTakePart(std::int64_t recorded_position) {
   return response;
 }
 
+// The members' HTTP ports may be blocked while their datagrams pass.
+bool ClusterNode::MayCanvass(std::int64_t recorded_position) {
+  return MayTakePart(recorded_position).may_join ||
+         (Peers().size() + 1 <= parts_.config.members.size() / 2 && !recovery_.is_in_doubt() &&
+          parts_.driver.rules() >= kRulesOfUncheckedCanvass);
+}
+
 std::string ClusterNode::WaitsFor() const {
   const std::scoped_lock lock(mutex_);
   return waits_for_;
@@ -326,6 +333,8 @@ void ClusterNode::Watch() {
   }
   if (parts_.leadership.leader() >= 0) {
     led_ns_.store(parts_.clock.MonotonicNs());
+    const std::scoped_lock lock(mutex_);
+    waits_for_.clear();
   }
   parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
   RestartIfStalled(others);

@@ -77,8 +77,8 @@ class ClusterNode final : public ClusterControl {
   // leader, the end of this node's own log. Clients must never see the market go back in time.
   // Gives up at the monotonic time `give_up_ns`, or on a stop signal.
   void AwaitCatchUp(std::int64_t give_up_ns);
-  // Whether this node may join the cluster now. The sequencer's hooks call this.
-  [[nodiscard]] JoinResponse MayTakePart(std::int64_t recorded_position);
+  // Whether this node, which has been admitted, may go on with an election: see CanvassHold.
+  [[nodiscard]] bool MayCanvass(std::int64_t recorded_position);
   // See NodeRecovery::LearnLoss. Watch and MayTakePart include this.
   void LearnLoss() const { recovery_.LearnLoss(Peers()); }
   // Why this node may not join yet. Empty if it may, or before the first check.
@@ -119,6 +119,7 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] LogService* log_service() override { return &log_feed_; }
 
  private:
+  [[nodiscard]] JoinResponse MayTakePart(std::int64_t recorded_position);
   [[noreturn]] void HealOrExit(const std::string& why, std::span<const NodeStatus> others) const;
   // The members of this node's cluster that have responded recently.
   [[nodiscard]] std::vector<NodeStatus> Peers() const;

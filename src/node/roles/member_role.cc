@@ -40,7 +40,7 @@ class MemberRole final : public ReplicaRole {
     AeronOptions aeron = HealingAeronOptions(config_, log.clock);
     aeron.snapshot_gate = log.snapshot_gate;
     aeron.await_admission = [this](std::int64_t end) { return node_->AwaitAdmission(end); };
-    aeron.may_take_part = [this](std::int64_t end) { return node_->MayTakePart(end).may_join; };
+    aeron.may_take_part = [this](std::int64_t end) { return node_->MayCanvass(end); };
     auto sequencer = std::make_unique<AeronSequencer>(
         std::move(aeron), log.leadership, [&driver = log.driver] { driver.OnIngressClosed(); },
         &log.ingress_gate);

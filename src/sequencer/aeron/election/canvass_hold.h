@@ -6,6 +6,7 @@
 // leader's log may end with entries that no other node has, and a node that gets no response keeps
 // sending. So a node checks first if it has lost its leadership, or has had no response for a
 // while. This protects a cluster during an upgrade; leaders with RaftRules.java count correctly.
+// So under kRulesOfUncheckedCanvass, a node that cannot read a majority's status goes on.
 //
 // Threads: the sequencer thread.
 #pragma once

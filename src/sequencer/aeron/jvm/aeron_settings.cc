@@ -54,6 +54,11 @@ std::string AeronSettingsText(const AeronOptions& options) {
   add("member", options.member);
   add("members", MembersText(options.members));
   add("host", own->host);
+  std::string hosts;
+  for (const auto& member : options.members) {
+    hosts += member.host + " ";
+  }
+  add("hosts", hosts);
   add("archive.endpoint", fmt::format("{}:{}", own->host, own->base_port));
   add("log.port", own->base_port + kLogPortOffset);
   add("aeron.dir", DriverDirectoryOf(options));

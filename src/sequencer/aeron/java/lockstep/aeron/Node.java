@@ -206,6 +206,7 @@ final class Node {
     driver =
         sockets.launch(
             QuietSockets.use(Contexts.driver(settings, errors("media driver")))
+                .nameResolver(new KnownNames(settings.text("hosts").trim().split(" ")))
                 .asyncExecutorIdleStrategy(resolver));
     naks = driver.context().systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
     final DriverTurns driverTurns = new DriverTurns(driver, resolver);
