@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds an OCI image from the Debian package, without a container engine: deploy/image.sh DIRECTORY
-# Reads lockstep_*.deb from DIRECTORY and writes lockstep_VERSION.oci.tar there. Needs root, mmdebstrap and umoci.
+# Reads lockstep_*.deb from DIRECTORY and writes lockstep_VERSION.oci.tar there. Needs root, mmdebstrap, umoci and Python.
 set -euo pipefail
 directory=$(cd "$1" && pwd)
 package=$(ls "$directory"/lockstep_*.deb)
@@ -37,6 +37,14 @@ umoci config --image "$image" --no-history --architecture "$architecture" \
 umoci gc --layout "$work/image"
 # Container engines read the image's name here; the layout's own annotation has only the tag.
 sed -i 's|"annotations":{|&"io.containerd.image.name":"docker.io/library/lockstep:latest",|' "$work/image/index.json"
+# Docker's classic image store reads only this file.
+python3 - "$work/image" <<'PYTHON'
+import json, pathlib, sys
+image = pathlib.Path(sys.argv[1])
+def blob(entry): return "blobs/" + entry["digest"].replace(":", "/")
+manifest = json.loads((image / blob(json.loads((image / "index.json").read_text())["manifests"][0])).read_text())
+(image / "manifest.json").write_text(json.dumps([{"Config": blob(manifest["config"]), "RepoTags": ["lockstep:latest"], "Layers": list(map(blob, manifest["layers"]))}]))
+PYTHON
 rm -f "$directory"/lockstep_*.oci.tar
 tar --create --file "$directory/lockstep_$version.oci.tar" --directory "$work/image" .
 ls "$directory"/lockstep_*.oci.tar

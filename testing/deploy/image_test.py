@@ -4,6 +4,8 @@
 PACKAGES names the directory with the .deb files."""
 
 import ctypes
+import gzip
+import hashlib
 import json
 import os
 import pathlib
@@ -63,8 +65,17 @@ class Image(unittest.TestCase):
         archive.unlink()
         tag = json.loads((layout / "index.json").read_text())["manifests"][0]["annotations"]["org.opencontainers.image.ref.name"]
         run("umoci", "unpack", "--image", f"{layout}:{tag}", cls.disk.path / "bundle")
+        cls.check_docker_manifest(layout)
         shutil.rmtree(layout)
         cls.make_network()
+
+    @staticmethod
+    def check_docker_manifest(layout):
+        """Follows `docker load` with the classic image store, which reads no index.json."""
+        entry, = json.loads((layout / "manifest.json").read_text())
+        layers = [hashlib.file_digest(gzip.open(layout / path), "sha256").hexdigest() for path in entry["Layers"]]
+        assert json.loads((layout / entry["Config"]).read_text())["rootfs"]["diff_ids"] == [f"sha256:{digest}" for digest in layers]
+        assert entry["RepoTags"] == ["lockstep:latest"]
 
     @classmethod
     def make_network(cls):

@@ -5,6 +5,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <ios>
 #include <iterator>
 #include <map>
 #include <memory>
@@ -158,6 +161,23 @@ TEST_P(SeededStoreTest, ReadsLikeASortedMap) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, SeededStoreTest, ::testing::Values(1, 2, 3, 4));
+
+// Debian 12's RocksDB calls any later format corrupt, and healing copies these files between builds.
+TEST_F(PackedStoreTest, EveryTableHasFormat5) {
+  for (int batch = 0; batch < 30; ++batch) {
+    WriteRandomBatch();
+  }
+  Reopen();
+  int tables = 0;
+  for (const auto& file : std::filesystem::directory_iterator(directory_.Path("history"))) {
+    if (file.path().extension() == ".sst") {
+      // The footer ends with four bytes of version and eight of magic.
+      EXPECT_EQ(std::ifstream(file.path(), std::ios::binary).seekg(-12, std::ios::end).get(), 5);
+      ++tables;
+    }
+  }
+  EXPECT_GE(tables, 2);
+}
 
 TEST_F(PackedStoreTest, RetentionLeavesTheKeptRowsOfABlock) {
   constexpr std::int64_t kSinceNs = 1'000;
