@@ -26,19 +26,21 @@ inline constexpr char kOnHoldText[] =
 
 class HoldPass {
  public:
-  explicit HoldPass(const MasterKey& secret)
-      : key_(HmacSha256Key(secret.bytes()).Sign({AsBytes("lockstep pass 1")})) {}
+  explicit HoldPass(const MasterKey& secret) : key_(secret.Derive("lockstep pass 1")) {}
 
   [[nodiscard]] std::string For(std::string_view signature) const {
-    return HexEncode(key_.Sign({AsBytes(signature)}));
+    return HexEncode(HmacSha256Key(key_.bytes()).Sign({AsBytes(signature)}));
   }
   [[nodiscard]] bool Verify(std::string_view pass, std::string_view signature) const {
     Mac mac{};
-    return HexDecode(pass, mac) && key_.Verify({AsBytes(signature)}, mac);
+    const auto is_by = [&](const MasterKey* key) {
+      return key != nullptr && HmacSha256Key(key->bytes()).Verify({AsBytes(signature)}, mac);
+    };
+    return HexDecode(pass, mac) && (is_by(&key_) || is_by(key_.second()));
   }
 
  private:
-  HmacSha256Key key_;
+  MasterKey key_;
 };
 
 class KeyHold {

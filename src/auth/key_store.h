@@ -59,6 +59,8 @@ struct KeyRecord {
   // The HMAC key: the bytes of apiSecret as the user received it. An Ed25519 key has unknown random
   // bytes here, so that no HMAC ever matches.
   HmacSha256Key hmac;
+  // Only a member's key has one, while the members' secret is being replaced.
+  std::unique_ptr<const HmacSha256Key> second_hmac;
   std::unique_ptr<const Ed25519PublicKey> ed25519;  // null: HMAC
   AddressList addresses;                            // the IP allowlist
 };

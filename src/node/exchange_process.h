@@ -205,7 +205,7 @@ class ExchangeProcess {
   std::vector<std::unique_ptr<StreamSessions>> stream_sessions_;  // one for each stream loop
   std::unique_ptr<WebSocketHandlersByLoop> stream_handler_;
   InternalAccess access_{config_.internal_addresses, keys_->store(), log_clock_,
-                         StatusToken(config_)};
+                         AcceptedStatusTokens(config_)};
   std::unique_ptr<WebServer> web_;
   PeerPort peer_port_;
 };

@@ -127,7 +127,7 @@ Result<std::unique_ptr<RecordStore>> OpenBackend(const StoreLocation& location,
   if (!location.etcd.members.empty() || location.log.secret_file.empty()) {
     return Error(StatusCode::kInvalidArgument, "--home needs --home-secret, and excludes --etcd");
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto secret, MasterKey::Load(location.log.secret_file));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto secret, MasterKey::LoadShared(location.log.secret_file));
   return std::make_unique<LogStore>(location.log, RecordSecret(secret), clock);
 }
 

@@ -5,10 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "auth/crypto/hmac.h"
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
-#include "base/hex.h"
 #include "base/strings.h"
 
 namespace lockstep {
@@ -72,8 +70,7 @@ std::optional<Message> UnsealFields(const MasterKey& secret, std::span<const std
 }  // namespace
 
 MasterKey RecordSecret(const MasterKey& members_secret) {
-  const auto derived = HmacSha256Key(members_secret.bytes()).Sign({AsBytes("lockstep records 1")});
-  return MasterKey::FromHex(HexEncode(derived)).value();
+  return members_secret.Derive("lockstep records 1");
 }
 
 std::string SealRecordRequest(const MasterKey& secret, const RecordRequest& request) {

@@ -10,10 +10,12 @@
 #include <new>
 #include <utility>
 
+#include "auth/crypto/hmac.h"
 #include "auth/crypto/private_file.h"
 #include "base/hex.h"
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
+#include "base/strings.h"
 
 namespace lockstep {
 
@@ -28,10 +30,12 @@ MasterKey::MasterKey() {
   }
 }
 
-MasterKey::MasterKey(MasterKey&& other) noexcept : key_(std::exchange(other.key_, nullptr)) {}
+MasterKey::MasterKey(MasterKey&& other) noexcept
+    : key_(std::exchange(other.key_, nullptr)), second_(std::move(other.second_)) {}
 
 MasterKey& MasterKey::operator=(MasterKey&& other) noexcept {
   std::swap(key_, other.key_);
+  std::swap(second_, other.second_);
   return *this;
 }
 
@@ -42,7 +46,19 @@ std::span<const std::byte> MasterKey::bytes() const { return {key_, kBytes}; }
 MasterKey MasterKey::Copy() const {
   MasterKey copy;
   std::ranges::copy(bytes(), copy.key_);
+  if (second_ != nullptr) {
+    copy.second_ = std::make_unique<MasterKey>(second_->Copy());
+  }
   return copy;
+}
+
+MasterKey MasterKey::Derive(std::string_view purpose) const {
+  MasterKey derived;
+  std::ranges::copy(HmacSha256Key(bytes()).Sign({AsBytes(purpose)}), derived.key_);
+  if (second_ != nullptr) {
+    derived.second_ = std::make_unique<MasterKey>(second_->Derive(purpose));
+  }
+  return derived;
 }
 
 std::uint64_t MasterKey::id() const {
@@ -83,7 +99,11 @@ Result<MasterKey> MasterKey::LoadOrCreate(const std::string& path) {
   return key;
 }
 
-Result<MasterKey> MasterKey::Load(const std::string& path) {
+Result<MasterKey> MasterKey::Load(const std::string& path) { return Read(path, false); }
+
+Result<MasterKey> MasterKey::LoadShared(const std::string& path) { return Read(path, true); }
+
+Result<MasterKey> MasterKey::Read(const std::string& path, bool may_have_second) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   struct stat about{};
   if (fstat(file.get(), &about) != 0) {
@@ -98,8 +118,12 @@ Result<MasterKey> MasterKey::Load(const std::string& path) {
   }
   // Read directly into the locked page, so that no other copy of the key exists in memory.
   MasterKey key;
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, key.Writable(), 0));
-  if (std::cmp_not_equal(about.st_size, kBytes) || got != kBytes) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto got, ReadAt(file.get(), path, key.Writable(), 0));
+  if (may_have_second && std::cmp_equal(about.st_size, 2 * kBytes)) {
+    key.second_ = std::make_unique<MasterKey>(MasterKey());
+    LOCKSTEP_ASSIGN_OR_RETURN(got, ReadAt(file.get(), path, key.second_->Writable(), kBytes));
+  }
+  if ((key.second_ == nullptr && std::cmp_not_equal(about.st_size, kBytes)) || got != kBytes) {
     return Error(StatusCode::kInvalidArgument, path + " is not a key file of 32 bytes");
   }
   return key;

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -21,6 +22,9 @@ class MasterKey {
 
   // kNotFound; kInvalidArgument: other users may read the file, or it is not a key file; kIoError.
   static Result<MasterKey> Load(const std::string& path);
+  // Like Load, for a secret that several processes share. During a rotation its file has two keys:
+  // a process sends with the first, and accepts both.
+  static Result<MasterKey> LoadShared(const std::string& path);
   // Like Load, but creates the file if it does not exist.
   static Result<MasterKey> LoadOrCreate(const std::string& path);
   // Parses 64 hexadecimal digits, for example from an environment variable. kInvalidArgument.
@@ -35,6 +39,10 @@ class MasterKey {
 
   [[nodiscard]] MasterKey Copy() const;
   [[nodiscard]] std::span<const std::byte> bytes() const;
+  // The other key of a rotation; null: there is none.
+  [[nodiscard]] const MasterKey* second() const { return second_.get(); }
+  // An independent key for one purpose, with its own second key.
+  [[nodiscard]] MasterKey Derive(std::string_view purpose) const;
   // Identifies the key without revealing anything about it.
   [[nodiscard]] std::uint64_t id() const;
   // Replaces the file as WritePrivateFile does.
@@ -42,9 +50,11 @@ class MasterKey {
 
  private:
   MasterKey();
+  static Result<MasterKey> Read(const std::string& path, bool may_have_second);
   [[nodiscard]] std::span<std::byte> Writable() { return {key_, kBytes}; }
 
   std::byte* key_ = nullptr;  // from sodium_malloc
+  std::unique_ptr<MasterKey> second_;
 };
 
 }  // namespace lockstep

@@ -43,7 +43,7 @@ std::optional<std::vector<std::byte>> Unseal(const MasterKey& key,
           SodiumInput(std::span(plain)), nullptr, nullptr, SodiumInput(box), box.size(),
           SodiumInput(context), context.size(), SodiumInput(sealed.first(kNonceBytes)),
           SodiumInput(key.bytes())) != 0) {
-    return std::nullopt;
+    return key.second() == nullptr ? std::nullopt : Unseal(*key.second(), context, sealed);
   }
   return plain;
 }

@@ -23,6 +23,7 @@ inline constexpr std::size_t kSealBytes = 24 + 16;  // overhead on top of the pl
 [[nodiscard]] std::vector<std::byte> Seal(const MasterKey& key, std::span<const std::byte> context,
                                           std::span<const std::byte> plain);
 // Returns nullopt if the bytes were altered, or sealed with another key or in another context.
+// Also tries the key's second key.
 [[nodiscard]] std::optional<std::vector<std::byte>> Unseal(const MasterKey& key,
                                                            std::span<const std::byte> context,
                                                            std::span<const std::byte> sealed);

@@ -57,6 +57,9 @@ Result<std::vector<std::byte>> ReadSealedFile(const std::string& path, const Mas
   if (crypto_secretbox_open_easy(
           SodiumBytes(plain.data()), SodiumBytes(sealed.data() + kSealedHeaderBytes), box_bytes,
           SodiumBytes(sealed.data() + kPrefixBytes), SodiumBytes(key.bytes().data())) != 0) {
+    if (key.second() != nullptr) {
+      return ReadSealedFile(path, *key.second());
+    }
     return Error(StatusCode::kCorruption,
                  path + " is damaged or was sealed with another master key");
   }

@@ -73,7 +73,9 @@ ListenKeySync::ListenKeySync(ListenKeys& keys, const Clock& clock, MasterKey sec
         return std::ranges::all_of(peers_,
                                    [change](const Peer& peer) { return peer.shared >= change; });
       });
-  threads_.emplace_back([this, saved = keys_.last_change()] { KeepSaving(saved); });
+  // During a rotation, the file may be sealed with the key that is about to go.
+  const std::uint64_t saved = secret_.second() == nullptr ? keys_.last_change() : 0;
+  threads_.emplace_back([this, saved] { KeepSaving(saved); });
   for (Peer& peer : peers_) {
     threads_.emplace_back([this, &peer] { KeepSending(peer); });
   }

@@ -305,9 +305,13 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
     Mac mac{};
     const bool is_hex = HexDecode(text.signature, mac);
     const auto& parts = text.parts;
-    is_signed = hmac.Verify({AsBytes(parts[0]), AsBytes(parts[1]), AsBytes(parts[2]),
-                             AsBytes(parts[3]), AsBytes(parts[4]), AsBytes(parts[5])},
-                            mac) &&
+    const auto is_by = [&](const HmacSha256Key& signer) {
+      return signer.Verify({AsBytes(parts[0]), AsBytes(parts[1]), AsBytes(parts[2]),
+                            AsBytes(parts[3]), AsBytes(parts[4]), AsBytes(parts[5])},
+                           mac);
+    };
+    is_signed = (is_by(hmac) || (found != nullptr && found->second_hmac != nullptr &&
+                                 is_by(*found->second_hmac))) &&
                 is_hex;
     std::ranges::copy(mac, signature.begin());
   }

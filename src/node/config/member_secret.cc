@@ -1,20 +1,16 @@
 #include "node/config/member_secret.h"
 
-#include <cstddef>
-#include <span>
+#include <string_view>
 
-#include "auth/crypto/hmac.h"
-#include "auth/crypto/master_key.h"
 #include "base/hex.h"
 #include "base/os/data_directory.h"
-#include "base/strings.h"
 
 namespace lockstep {
 namespace {
 
-Result<std::string> DeriveMemberSecret(const ExchangeConfig& config, std::string_view purpose) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto key, MasterKey::Load(MemberSecretFile(config)));
-  return HexEncode(HmacSha256Key(key.bytes()).Sign({AsBytes(purpose)}));
+Result<MasterKey> DeriveMemberSecret(const ExchangeConfig& config, std::string_view purpose) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto key, MasterKey::LoadShared(MemberSecretFile(config)));
+  return key.Derive(purpose);
 }
 
 }  // namespace
@@ -24,12 +20,22 @@ std::string MemberSecretFile(const ExchangeConfig& config) {
                                     : config.auth.secret;
 }
 
-Result<std::string> MemberSecret(const ExchangeConfig& config) {
+Result<MasterKey> MemberSecret(const ExchangeConfig& config) {
   return DeriveMemberSecret(config, "lockstep members of a cluster 1");
 }
 
 std::string StatusToken(const ExchangeConfig& config) {
-  return DeriveMemberSecret(config, "lockstep status of a member 1").value_or("");
+  const std::vector<std::string> tokens = AcceptedStatusTokens(config);
+  return tokens.empty() ? "" : tokens.front();
+}
+
+std::vector<std::string> AcceptedStatusTokens(const ExchangeConfig& config) {
+  const auto secret = DeriveMemberSecret(config, "lockstep status of a member 1");
+  std::vector<std::string> tokens;
+  for (const MasterKey* key = secret ? &*secret : nullptr; key != nullptr; key = key->second()) {
+    tokens.push_back(HexEncode(key->bytes()));
+  }
+  return tokens;
 }
 
 }  // namespace lockstep

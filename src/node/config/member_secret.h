@@ -5,8 +5,9 @@
 #pragma once
 
 #include <string>
-#include <string_view>
+#include <vector>
 
+#include "auth/crypto/master_key.h"
 #include "base/status.h"
 #include "node/config/exchange_config.h"
 
@@ -14,12 +15,14 @@ namespace lockstep {
 
 [[nodiscard]] std::string MemberSecretFile(const ExchangeConfig& config);
 
-// Returns 64 hexadecimal digits, or the errors of MasterKey::Load.
-[[nodiscard]] Result<std::string> MemberSecret(const ExchangeConfig& config);
+// Returns the errors of MasterKey::LoadShared.
+[[nodiscard]] Result<MasterKey> MemberSecret(const ExchangeConfig& config);
 
 // Sent in place of an API key, this lets a member read another's whole status, and nothing else. It
 // has no timestamp, so that members with wrong clocks still see each other.
 // Empty if the secret cannot be loaded.
 [[nodiscard]] std::string StatusToken(const ExchangeConfig& config);
+// That token, and during a rotation of the secret the other one.
+[[nodiscard]] std::vector<std::string> AcceptedStatusTokens(const ExchangeConfig& config);
 
 }  // namespace lockstep

@@ -135,7 +135,7 @@ Result<OwnerFindings> FindOwners(const ExchangeConfig& config, bool is_embedded)
     LocalKeySource source(service->feed());
     return CompareOwners(*uses, source);
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(auto secret, MasterKey::Load(config.auth.secret));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto secret, MasterKey::LoadShared(config.auth.secret));
   RemoteKeySource source(config.auth.service, std::move(secret));
   return CompareOwners(*uses, source);
 }

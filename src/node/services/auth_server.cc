@@ -21,7 +21,7 @@ Status AuthServer::Run() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto options, ToWebOptions(config_.http));
   std::optional<MasterKey> secret;
   if (!config_.feed_secret.empty()) {
-    LOCKSTEP_ASSIGN_OR_RETURN(secret, MasterKey::Load(config_.feed_secret));
+    LOCKSTEP_ASSIGN_OR_RETURN(secret, MasterKey::LoadShared(config_.feed_secret));
   }
   LOCKSTEP_ASSIGN_OR_RETURN(service_, AuthService::Open(config_.place, config_.users, clock_));
   service_->signed_routes().SetRequired(config_.requires_signed_routes);

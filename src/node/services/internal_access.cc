@@ -2,6 +2,7 @@
 
 #include <sodium.h>
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -31,10 +32,10 @@ class PublicStatusResponder final : public HttpResponder {
 }  // namespace
 
 InternalAccess::InternalAccess(InternalAddresses addresses, const KeyStore& keys,
-                               const Clock& clock, std::string status_token)
+                               const Clock& clock, std::vector<std::string> status_tokens)
     : addresses_(std::move(addresses)),
       authorization_(keys, clock),
-      status_token_(std::move(status_token)) {}
+      status_tokens_(std::move(status_tokens)) {}
 
 bool InternalAccess::IsOperator(const HttpRequest& request) const {
   const ReferenceData no_symbols;
@@ -45,8 +46,10 @@ bool InternalAccess::IsOperator(const HttpRequest& request) const {
 
 bool InternalAccess::IsMember(const HttpRequest& request) const {
   const std::string_view token = request.Header("X-MBX-APIKEY");
-  return !token.empty() && token.size() == status_token_.size() &&
-         sodium_memcmp(token.data(), status_token_.data(), token.size()) == 0;
+  return std::ranges::any_of(status_tokens_, [token](const std::string& known) {
+    return token.size() == known.size() &&
+           sodium_memcmp(token.data(), known.data(), token.size()) == 0;
+  });
 }
 
 void InternalAccess::GuardStatus(std::vector<WebRoute>& routes) {

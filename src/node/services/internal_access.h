@@ -20,9 +20,9 @@ namespace lockstep {
 
 class InternalAccess final : private HttpHandler {
  public:
-  // `status_token`: see member_secret.h; empty: none.
+  // `status_tokens`: see member_secret.h.
   InternalAccess(InternalAddresses addresses, const KeyStore& keys, const Clock& clock,
-                 std::string status_token = {});
+                 std::vector<std::string> status_tokens = {});
 
   // For WebServices::is_operator.
   [[nodiscard]] bool IsOperator(const HttpRequest& request) const;
@@ -35,7 +35,7 @@ class InternalAccess final : private HttpHandler {
 
   const InternalAddresses addresses_;
   const Authorization authorization_;
-  const std::string status_token_;
+  const std::vector<std::string> status_tokens_;
   HttpHandler* cluster_ = nullptr;
 };
 

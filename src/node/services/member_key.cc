@@ -1,11 +1,12 @@
 #include "node/services/member_key.h"
 
 #include <algorithm>
-#include <expected>
 #include <utility>
 
 #include "auth/crypto/master_key.h"
+#include "base/hex.h"
 #include "base/os/data_directory.h"
+#include "base/strings.h"
 #include "base/strong_id.h"
 #include "node/config/member_addresses.h"
 #include "node/config/member_secret.h"
@@ -18,29 +19,27 @@ std::string NameOf(std::int32_t member) { return "lockstepMember" + std::to_stri
 }  // namespace
 
 Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
-  LOCKSTEP_ASSIGN_OR_RETURN(auto secret, MemberSecret(config));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto secret, MemberSecret(config));
   return Credentials{.api_key = config.is_standby ? kStandbyKeyName : NameOf(config.member),
-                     .api_secret = std::move(secret)};
+                     .api_secret = HexEncode(secret.bytes())};
 }
 
 Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& config,
                                                           ListenKeys& keys, const Clock& clock) {
-  auto digits = MemberSecret(config);
-  if (!digits) {
+  auto secret = MemberSecret(config);
+  if (!secret) {
     // Without an Auth service, a missing `auth.secret` does not keep a node from starting.
     ExchangeConfig without_secret = config;
     without_secret.auth.secret.clear();
-    digits = MemberSecret(without_secret);
+    LOCKSTEP_ASSIGN_OR_RETURN(secret, MemberSecret(without_secret));
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(auto secret,
-                            digits ? MasterKey::FromHex(*digits) : std::unexpected(digits.error()));
   std::vector<std::string> peers;
   for (const ClusterMember& member : config.members) {
     if (member.id != config.member) {
       peers.push_back(PeerAddressOf(member));
     }
   }
-  return std::make_unique<ListenKeySync>(keys, clock, std::move(secret),
+  return std::make_unique<ListenKeySync>(keys, clock, std::move(*secret),
                                          data_part::kListenKeys.In(config.data_directory), peers);
 }
 
@@ -49,7 +48,12 @@ MemberKeys::MemberKeys(const ExchangeConfig& config) {
   if (!secret) {
     return;
   }
-  record_ = std::make_shared<const KeyRecord>(AccountId(), kPermissionAdmin, true, *secret);
+  auto record =
+      std::make_shared<KeyRecord>(AccountId(), kPermissionAdmin, true, HexEncode(secret->bytes()));
+  if (const MasterKey* const second = secret->second()) {
+    record->second_hmac = std::make_unique<HmacSha256Key>(AsBytes(HexEncode(second->bytes())));
+  }
+  record_ = std::move(record);
   for (const ClusterMember& member : config.members) {
     names_.push_back(NameOf(member.id));
   }

@@ -128,7 +128,7 @@ Result<LogLocation> NodeKeys::LocateLog(const ExchangeConfig& config) {
 
 Status NodeKeys::OpenService(const ExchangeConfig& config) {
   if (!config.auth.secret.empty()) {
-    LOCKSTEP_ASSIGN_OR_RETURN(feed_secret_, MasterKey::Load(config.auth.secret));
+    LOCKSTEP_ASSIGN_OR_RETURN(feed_secret_, MasterKey::LoadShared(config.auth.secret));
   }
   if (config.auth.service != AuthConfig::kEmbedded) {
     if (!feed_secret_) {

@@ -29,7 +29,7 @@ class PromisedBody final : public HttpResponder {
 
 RecordLink NodeRecords::Open(const ExchangeConfig& config, const Host& host,
                              std::vector<WebRoute>& routes) {
-  const auto secret = MasterKey::Load(MemberSecretFile(config));
+  const auto secret = MasterKey::LoadShared(MemberSecretFile(config));
   if (!secret) {
     return nullptr;
   }

@@ -101,8 +101,7 @@ void TimelineKeeper::Step(std::int64_t monotonic_ns) {
   if (!progress_ns_ || std::exchange(last_position_, now.position) != now.position) {
     progress_ns_ = monotonic_ns;
   }
-  is_log_stalled_ =
-      now.epoch == 0 && monotonic_ns - *progress_ns_ >= parts_.witness_wait_ns;
+  is_log_stalled_ = now.epoch == 0 && monotonic_ns - *progress_ns_ >= parts_.witness_wait_ns;
   if (!LeadsAndAwaits(kTimelineWitnesses, now)) {
     wait_ends_ns_.reset();
   } else if (!wait_ends_ns_) {
@@ -110,9 +109,7 @@ void TimelineKeeper::Step(std::int64_t monotonic_ns) {
     wait_ends_ns_ = monotonic_ns + parts_.witness_wait_ns;
   } else if (monotonic_ns >= *wait_ends_ns_) {
     LogWarning("timeline", "the wait ends, although {} has not confirmed this start",
-               LeadsAndAwaits(kTimelineCoordinator, now)
-                   ? "the Coordinator"
-                   : "the second site");
+               LeadsAndAwaits(kTimelineCoordinator, now) ? "the Coordinator" : "the second site");
     EndWait(kTimelineWitnesses, now);
   }
 }
