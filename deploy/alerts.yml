@@ -278,6 +278,14 @@ groups:
           summary: "A base backup on {{ $labels.instance }} is more than 6 hours overdue."
           runbook: "Check its stderr, and the free space in its work directory."
           docs: docs/continuous-backup.md#monitoring
+      - alert: LockstepBackupUnreadable
+        expr: lockstep_backup_unreadable > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The backup store of {{ $labels.instance }} cannot be read back, so a restore may fail."
+          runbook: "Its stderr names the request or the object. Fix the access, or run `lockstep cluster store verify` to see the damage."
+          docs: docs/continuous-backup.md#monitoring
       - alert: LockstepBackupGap
         expr: lockstep_backup_gaps > 0
         labels: {severity: ticket}

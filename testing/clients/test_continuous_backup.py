@@ -1,11 +1,15 @@
 """Continuous backup and point-in-time restore, with a real cluster and a real S3 server."""
 
 import datetime
+import hashlib
+import hmac
+import http.server
 import json
 import re
 import shutil
 import struct
 import subprocess
+import threading
 import time
 
 import pytest
@@ -195,6 +199,74 @@ def test_bad_input_changes_nothing(filled, cluster, tmp_path):
     assert "neither empty" in Store(filled.location / "log", tmp_path).run("backup", *config, code=2)
 
 
+def test_an_encrypted_store_needs_its_key(cluster, store, finished_backup, tmp_path):
+    for name in ("key", "other"):
+        lockstep("auth", "feed-secret", tmp_path / name)
+    key, config = ("--key", tmp_path / "key"), ("--config", cluster.data / "node0.toml")
+    with store.backup(cluster, *key) as process:
+        await_base(process)
+        for _ in range(2):
+            store.await_log(cluster)
+    assert [any(b"history/" in path.read_bytes() for path in location.glob("bases/*")) for location in (finished_backup, store.location)] == [True, False]
+    store.run("status")
+    store.run("verify", *key)
+    assert "name its key" in store.run("restore", "seed", code=2)
+    assert "name its key" in store.run("backup", *config, code=2)
+    assert "another key" in store.run("verify", "--key", "other", code=2)
+    assert "needs a new store" in Store(finished_backup, tmp_path).run("backup", *config, *key, code=2)
+    shutil.copy(*segments(store)[-2:])
+    assert "cannot be decrypted" in store.run("verify", *key, code=1)
+
+
+def test_a_store_that_cannot_be_read_back_is_reported(cluster, s3, proxy, tmp_path):
+    store = Store(f"s3://{BUCKET}/unreadable", tmp_path, s3.environment(proxy.server_port))
+    with store.backup(cluster, "--check-every", "100ms") as process:
+        await_base(process)
+        for part in ("list-type", "/log/", "/bases/"):
+            proxy.plan["GET", part] = [403] * 10**4
+            wait_until(lambda: store.metric("unreadable") == 1, TIMEOUT_S)
+            store.await_log(cluster)
+            proxy.plan.clear()
+            wait_until(lambda: store.metric("unreadable") == 0, TIMEOUT_S)
+
+
+def test_a_restore_outlasts_a_busy_store_and_continues_after_a_failure(finished_backup, s3, proxy, tmp_path):
+    for path in filter(lambda path: path.is_file(), finished_backup.rglob("*")):
+        assert s3.put(f"/resumed/{path.relative_to(finished_backup)}", f"@{path}")
+    store = Store(f"s3://{BUCKET}/resumed", tmp_path, s3.environment(proxy.server_port))
+    last = max(finished_backup.glob("log/*")).name
+    proxy.plan["GET", last] = [503] * 6 + [403]
+    assert "HTTP 403" in store.run("restore", "seed", code=1)
+    proxy.seen.clear()
+    store.run("restore", "seed")
+    assert [url.rpartition("/")[2] for _, url in proxy.seen if "/log/" in url or "/bases/" in url] == [last]
+    assert [path.name for path in tmp_path.iterdir()] == ["seed"]
+
+
+def test_a_virtual_host_names_the_bucket_and_a_token_may_hold_a_plus(tmp_path):
+    """The server checks the signature as Amazon documents it, over the bytes that arrive."""
+    class Bucket(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            path, _, query = self.path.partition("?")
+            fields = dict(field.split("=") for field in self.headers["Authorization"].split()[1].split(","))
+            scope, names = fields["Credential"].split("/")[1:], fields["SignedHeaders"]
+            request = "\n".join(["GET", path, query, *(f"{name}:{self.headers[name]}" for name in names.split(";")), "", names, hashlib.sha256().hexdigest()])
+            key = b"AWS4secret"
+            for part in (*scope, "\n".join(["AWS4-HMAC-SHA256", self.headers["x-amz-date"], "/".join(scope), hashlib.sha256(request.encode()).hexdigest()])):
+                key = hmac.digest(key, part.encode(), "sha256")
+            seen.append((key.hex() == fields["Signature"], self.headers["Host"].split(":")[0], self.path))
+            more = "false</IsTruncated>" if "token" in query else "true</IsTruncated><NextContinuationToken>a+b/c=</NextContinuationToken>"
+            self.wfile.write(b"HTTP/1.0 200 -\r\n\r\n" + (f"<ListBucketResult><IsTruncated>{more}</ListBucketResult>" if query else '{"version":1,"clusterId":"1"}').encode())
+
+    seen = []
+    with http.server.HTTPServer(("127.0.0.1", 0), Bucket) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        environment = {"AWS_ENDPOINT_URL": f"http://localhost:{server.server_port}", "AWS_S3_ADDRESSING_STYLE": "virtual", "AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret"}
+        assert "0 log segments" in Store("s3://bucket/main", tmp_path, environment).run("status", code=1)
+        server.shutdown()
+    assert seen[-1] == (True, "bucket.localhost", "/?continuation-token=a%2Bb%2Fc%3D&list-type=2&prefix=main%2F")
+
+
 def test_s3_rejections_are_reported(s3, tmp_path):
     def status(code, bucket=BUCKET, **changes):
         return Store(f"s3://{bucket}/absent", tmp_path, s3.environment() | changes).run("status", code=code)
@@ -242,9 +314,10 @@ def test_retention_removes_old_data_and_keeps_the_rest_restorable(kind, cluster,
 
 
 def test_s3_settings_come_from_a_file(s3, tmp_path):
-    assert s3.put("/newer/store.json", json.dumps({"version": 2}))
+    assert s3.put("/newer/store.json", json.dumps({"version": 3}))
     (tmp_path / "s3.env").write_text("".join(f'{name}="{value}"\r\n' for name, value in s3.environment().items()))
     assert "newer program" in Store(f"s3://{BUCKET}/newer/", tmp_path).run("status", "--s3-settings", "s3.env", code=1)
+    assert "newer program" in Store(f"s3://{BUCKET}/newer/", tmp_path, {"LOCKSTEP_S3_SETTINGS": "s3.env"}).run("status", code=1)
 
 
 def test_a_purged_log_leaves_a_gap_and_the_backup_continues(cluster, filled):

@@ -463,6 +463,14 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepBackupBaseOverdue"}', value: 1}]}
 
+  - name: LockstepBackupUnreadable
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_backup_unreadable{instance="a",cluster="A"}', values: '0x5 1 0x3 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepBackupUnreadable"}', value: 1}]}
+
   - name: LockstepBackupGap
     interval: 1m
     input_series:

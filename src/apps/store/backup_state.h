@@ -28,6 +28,7 @@ struct BackupState {
   std::atomic<std::int64_t> base_due_ns{0};
   std::atomic<std::int64_t> gaps{0};
 
+  std::atomic<std::int64_t> unreadable{0};  // 1: StoreChecker's last check has failed
   std::atomic<std::int64_t> errors{0};
 
   [[nodiscard]] bool HasBaseForLog() const { return base_snapshot >= log_start; }

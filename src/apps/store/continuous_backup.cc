@@ -23,6 +23,7 @@
 #include "apps/store/backup_state.h"
 #include "apps/store/base_uploader.h"
 #include "apps/store/log_uploader.h"
+#include "apps/store/store_checker.h"
 #include "apps/store/store_reporter.h"
 #include "backup/store/store_catalog.h"
 #include "backup/store/store_identity.h"
@@ -98,12 +99,15 @@ struct BackupMonitor {
                      {}, seconds_since(state.base_due_ns));
     metrics.AddGauge("lockstep_backup_position", "End of the stored log", {}, value(state.log_end));
     metrics.AddGauge("lockstep_backup_gaps", "Gaps in the stored log", {}, value(state.gaps));
+    metrics.AddGauge("lockstep_backup_unreadable", "1: the store could not be listed or read back",
+                     {}, value(state.unreadable));
     metrics.AddCounter("lockstep_backup_errors_total", "Failed attempts", {}, value(state.errors));
   }
 
-  Status Listen(const std::string& address) {
+  Status Listen(const StoreArguments& arguments) {
     HttpPortOptions port;
-    port.address = address;
+    port.address = arguments.listen;
+    port.internal_addresses = arguments.internal_addresses;
     LOCKSTEP_ASSIGN_OR_RETURN(const auto options, ToWebOptions(port));
     const WebServices services{
         .clock = clock, .trading = loop, .stream = loop, .metrics = metrics, .trouble = [] {
@@ -131,6 +135,19 @@ struct BackupMonitor {
     }
     pause_ns = status.ok() ? kMinPauseNs : std::min(2 * pause_ns, kMaxPauseNs);
     std::this_thread::sleep_for(std::chrono::nanoseconds(pause_ns));
+  }
+}
+
+[[noreturn]] void CheckStoreForever(ObjectStore& store, std::int64_t interval_ns,
+                                    BackupState& state) {
+  for (StoreChecker checker(store);;) {
+    const Status status = checker.Check();
+    state.unreadable = status.ok() ? 0 : 1;
+    if (!status.ok()) {
+      LogWarning("backup", "the store cannot be read back: {}", status.message());
+    }
+    std::this_thread::sleep_for(
+        std::chrono::nanoseconds(status.ok() ? interval_ns : std::min(interval_ns, kNsPerMinute)));
   }
 }
 
@@ -167,15 +184,14 @@ Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, StoreRepo
 
 Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments& arguments) {
   std::signal(SIGPIPE, SIG_IGN);
-  const auto log_store = OpenBackupStore(arguments);
-  const auto base_store = OpenBackupStore(arguments);
-  if (!log_store || !base_store) {
-    return log_store ? base_store.error() : log_store.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto access, StoreAccessOf(arguments));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto log_store, OpenObjectStore(access));
+  const auto base_store = log_store->Clone();
+  const auto checked_store = log_store->Clone();
   BackupState state;
   BackupMonitor monitor(state);
   if (!arguments.listen.empty()) {
-    LOCKSTEP_RETURN_IF_ERROR(monitor.Listen(arguments.listen));
+    LOCKSTEP_RETURN_IF_ERROR(monitor.Listen(arguments));
   }
   BackedUpCluster source;
   LOCKSTEP_RETURN_IF_ERROR(RetryAtStart([&]() -> Status {
@@ -183,17 +199,17 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
     return Status::Ok();
   }));
   const std::string name = fmt::format("backup-{:08x}", Crc32c(AsBytes(arguments.location)));
-  LogUploader log(**log_store, source, name, state);
+  LogUploader log(*log_store, source, name, state);
   LOCKSTEP_RETURN_IF_ERROR(RetryAtStart([&] { return log.CheckAccess(); }));
   const std::string work = arguments.work + "/" + name;
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(work));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(work, monitor.clock, kNsPerSecond));
-  LOCKSTEP_RETURN_IF_ERROR(ClaimStore(**log_store, source.id));
-  LOCKSTEP_ASSIGN_OR_RETURN(auto catalog, ReadStoreCatalog(**log_store));
+  LOCKSTEP_RETURN_IF_ERROR(ClaimStore(*log_store, source.id));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto catalog, ReadStoreCatalog(*log_store));
   const BaseSchedule schedule{.interval_ns = arguments.base_interval_ns,
                               .keep_ns = arguments.keep_ns,
                               .directory = work + "/base"};
-  BaseUploader bases(**base_store, source, schedule, catalog, state);
+  BaseUploader bases(*base_store, source, schedule, catalog, state);
   state.restorable_ns = catalog.progress.time_ns;
   LOCKSTEP_RETURN_IF_ERROR(log.Resume(std::move(catalog)));
 
@@ -203,6 +219,9 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   std::fflush(stdout);
   monitor.loop.Start();
   std::thread([&] { UploadBasesForever(bases, state); }).detach();
+  std::thread([&] {
+    CheckStoreForever(*checked_store, arguments.check_interval_ns, state);
+  }).detach();
   StoreReporter reporter(source, arguments.location);
   reporter.Start();
   const Status ended = UploadLogUntil(stop, log, reporter, arguments.log_interval_ns, state);

@@ -3,11 +3,18 @@
 #include <cstdio>
 
 #include "apps/common/command_error.h"
+#include "node/config/exchange_config.h"
 
 namespace lockstep {
 
-Result<std::unique_ptr<ObjectStore>> OpenBackupStore(const StoreArguments& arguments) {
-  return OpenObjectStore(arguments.location, arguments.s3_settings);
+Result<StoreAccess> StoreAccessOf(const StoreArguments& arguments) {
+  ExchangeConfig config;
+  if (!arguments.config.empty()) {
+    LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(arguments.config, config));
+  }
+  return StoreAccess{.location = arguments.location,
+                     .s3_settings = arguments.s3_settings,
+                     .key_file = arguments.key.empty() ? config.backup_key : arguments.key};
 }
 
 int ReportStoreOutcome(const Status& status) {

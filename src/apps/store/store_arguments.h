@@ -2,24 +2,27 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <string>
 
 #include "backup/store/object_store.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "net/web/internal_addresses.h"
 
 namespace lockstep {
 
 struct StoreArguments {
   std::string location;  // a directory, or s3://BUCKET/PREFIX
   std::string s3_settings;
+  std::string key;
   std::string config;
   std::string work;
   // backup
   std::string listen;
+  InternalAddresses internal_addresses;
   std::int64_t log_interval_ns = 5 * kNsPerSecond;
   std::int64_t base_interval_ns = kNsPerDay;
+  std::int64_t check_interval_ns = 10 * kNsPerMinute;
   std::int64_t keep_ns = 7 * kNsPerDay;  // 0: forever
   // status
   std::int64_t max_age_ns = INT64_MAX;
@@ -30,8 +33,8 @@ struct StoreArguments {
   bool only_newest = false;
 };
 
-// Touches nothing yet. Errors: kInvalidArgument.
-[[nodiscard]] Result<std::unique_ptr<ObjectStore>> OpenBackupStore(const StoreArguments& arguments);
+// The key is the one of --key, or else of the node's settings. Errors: kInvalidArgument.
+[[nodiscard]] Result<StoreAccess> StoreAccessOf(const StoreArguments& arguments);
 // Prints an error, and returns the exit code for the status.
 [[nodiscard]] int ReportStoreOutcome(const Status& status);
 

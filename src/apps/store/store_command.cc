@@ -1,16 +1,22 @@
 #include "apps/store/store_command.h"
 
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 #include <cstdint>
+#include <filesystem>
 #include <functional>
 #include <string>
+#include <system_error>
 #include <utility>
 
+#include "apps/common/http_options.h"
 #include "apps/store/continuous_backup.h"
 #include "apps/store/store_arguments.h"
 #include "apps/store/store_replay.h"
 #include "apps/store/store_restore.h"
 #include "backup/store/store_catalog.h"
+#include "base/crc32c.h"
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
@@ -49,10 +55,22 @@ Status WithStoreCatalog(const StoreArguments& arguments,
   if (!arguments.config.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(arguments.config, config));
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, OpenBackupStore(arguments));
-  const auto catalog = ReadStoreCatalog(*store);
-  return catalog ? run({.store = *store, .catalog = *catalog, .limits = config.engine}, arguments)
-                 : catalog.error();
+  LOCKSTEP_ASSIGN_OR_RETURN(auto access, StoreAccessOf(arguments));
+  access.is_patient = run != ShowStoreStatus;
+  if (!arguments.seed.empty()) {
+    access.downloads = fmt::format(
+        "{}.downloads-{:08x}", arguments.seed.substr(0, arguments.seed.find_last_not_of('/') + 1),
+        Crc32c(AsBytes(arguments.location)));
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, OpenObjectStore(access));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto catalog, ReadStoreCatalog(*store));
+  Status status = run({.store = *store, .catalog = catalog, .limits = config.engine}, arguments);
+  // Only an interrupted restore keeps its downloads: a damaged one must be fetched again.
+  if (std::error_code ignored;
+      status.code() != StatusCode::kUnavailable && status.code() != StatusCode::kIoError) {
+    std::filesystem::remove_all(access.downloads, ignored);
+  }
+  return status;
 }
 
 }  // namespace
@@ -68,9 +86,13 @@ void AddStoreCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>&
     CLI::App& command = *store.add_subcommand(name, help)->fallthrough();
     command.add_option("STORE", options->location, "A directory, or s3://BUCKET/PREFIX")
         ->required();
-    command.add_option("--s3-settings", options->s3_settings,
-                       "File that sets AWS_ENDPOINT_URL, AWS_REGION, AWS_ACCESS_KEY_ID and "
-                       "AWS_SECRET_ACCESS_KEY; default: the environment");
+    command
+        .add_option("--s3-settings", options->s3_settings,
+                    "File that sets AWS_ENDPOINT_URL, AWS_REGION, AWS_ACCESS_KEY_ID and "
+                    "AWS_SECRET_ACCESS_KEY; default: the environment")
+        ->envname("LOCKSTEP_S3_SETTINGS");
+    command.add_option("--key", options->key,
+                       "File with the store's encryption key; default: backup_key in --config");
     return *command.final_callback(
         [run = std::move(run), &exit_code] { exit_code = ReportStoreOutcome(run()); });
   };
@@ -83,10 +105,15 @@ void AddStoreCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>&
   backup.add_option("--config", options->config,
                     "Settings of a node on this machine; replaces --node and --keys");
   backup.add_option("--listen", options->listen, "HTTP address:port for /metrics; default: none");
+  AddParsedOption<InternalAddresses>(
+      backup, "--internal-addresses", options->internal_addresses,
+      "Comma-separated addresses and networks that may read /metrics; default: *, all");
   AddPeriodOption(backup, "--log-every", options->log_interval_ns,
                   "Time between uploads of the log; default: 5s");
   AddPeriodOption(backup, "--base-every", options->base_interval_ns,
                   "Time between base backups; default: 1d");
+  AddPeriodOption(backup, "--check-every", options->check_interval_ns,
+                  "Time between attempts to read the store back; default: 10m");
   CLI::Option* const keep = AddPeriodOption(backup, "--keep", options->keep_ns,
                                             "How far back a restore must reach; default: 7d");
   backup.add_flag_callback(
@@ -110,7 +137,8 @@ void AddStoreCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>&
   verify.add_option("--work", options->work, "Directory for the restored data; default: /var/tmp");
   verify.add_flag("--newest", options->only_newest, "Only the newest base backup and its log");
   for (CLI::App* const command : {&restore, &verify}) {
-    command->add_option("--config", options->config, "Settings of a node, for [engine]");
+    command->add_option("--config", options->config,
+                        "Settings of a node, for [engine] and backup_key");
   }
 }
 

@@ -79,6 +79,10 @@ class DirectoryStore final : public ObjectStore {
                                                         : IoError(path, "unlink", errno);
   }
 
+  [[nodiscard]] std::unique_ptr<ObjectStore> Clone() const override {
+    return std::make_unique<DirectoryStore>(root_);
+  }
+
  private:
   Status Write(const std::string& key, std::string_view bytes,
                Status (*publish)(const std::string&, const std::string&)) const {

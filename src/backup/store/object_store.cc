@@ -1,14 +1,21 @@
 #include "backup/store/object_store.h"
 
+#include <utility>
+
 #include "backup/store/directory_store.h"
+#include "backup/store/download_cache.h"
 #include "backup/store/s3_store.h"
+#include "backup/store/sealed_store.h"
 
 namespace lockstep {
+namespace {
 
-Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const std::string& location,
-                                                     const std::string& s3_settings) {
+Result<std::unique_ptr<ObjectStore>> OpenLocation(const StoreAccess& access) {
+  const std::string& location = access.location;
   if (location.starts_with("s3://")) {
-    return OpenS3Store(location, s3_settings);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenS3Store(access));
+    return access.downloads.empty() ? std::move(store)
+                                    : WithDownloadCache(std::move(store), access.downloads);
   }
   // A mistyped URL must not become a directory on this machine.
   if (location.empty() || location.substr(0, location.find('/')).contains(':')) {
@@ -16,6 +23,13 @@ Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const std::string& location
                  "'" + location + "' is neither a directory nor s3://BUCKET/PREFIX");
   }
   return OpenDirectoryStore(location);
+}
+
+}  // namespace
+
+Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const StoreAccess& access) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenLocation(access));
+  return WithEncryption(std::move(store), access.key_file);
 }
 
 }  // namespace lockstep

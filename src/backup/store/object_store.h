@@ -27,11 +27,27 @@ class ObjectStore {
   [[nodiscard]] virtual Result<std::vector<std::string>> List() = 0;
   // Succeeds if there is no such object.
   virtual Status Remove(const std::string& key) = 0;
+
+  // Opens the same store for another thread.
+  [[nodiscard]] virtual std::unique_ptr<ObjectStore> Clone() const = 0;
+  // Identifies the key with which this process encrypts objects; empty: it has none.
+  [[nodiscard]] virtual std::string key_id() const { return {}; }
 };
 
-// `location` is a directory or s3://BUCKET/PREFIX; s3_settings.h explains the file `s3_settings`.
-// Touches nothing yet. Errors: kInvalidArgument.
-[[nodiscard]] Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const std::string& location,
-                                                                   const std::string& s3_settings);
+struct StoreAccess {
+  std::string location;       // a directory, or s3://BUCKET/PREFIX
+  std::string s3_settings{};  // a file: see s3_settings.h
+  std::string key_file{};     // see sealed_store.h; empty: none
+  // Retries for minutes instead of seconds, once the store has responded.
+  bool is_patient = false;
+  // A directory that keeps what was fetched from S3, for the next process; empty: none.
+  std::string downloads{};
+};
+
+// Touches no store yet. Errors: kInvalidArgument.
+[[nodiscard]] Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const StoreAccess& access);
+
+// Whether the object is part of the log or of a base backup. Such an object never changes.
+[[nodiscard]] inline bool IsDataKey(std::string_view key) { return key.contains('/'); }
 
 }  // namespace lockstep

@@ -38,7 +38,7 @@ bool IsS3Endpoint(std::string_view url) {
 
 Result<S3Settings> ReadS3Settings(const std::string& url, const std::string& file) {
   const std::string path(Trimmed(std::string_view(url).substr(url.find(':') + 1), "/"));
-  // Versions of libcurl differ in how they sign a path with other characters.
+  // These characters need no escapes, on which servers disagree.
   for (const std::string_view part : SplitAt(path, '/')) {
     if (!IsAlphanumericOr(part, "-_.") || part == "." || part == "..") {
       return Error(StatusCode::kInvalidArgument,
@@ -62,7 +62,16 @@ Result<S3Settings> ReadS3Settings(const std::string& url, const std::string& fil
                  "set AWS_ENDPOINT_URL " + where + " to the S3 server: https://HOST[:PORT]");
   }
   const std::size_t slash = path.find('/');
-  S3Settings settings{.bucket_url = endpoint + "/" + path.substr(0, slash),
+  const std::string bucket = path.substr(0, slash);
+  const std::string style = read("AWS_S3_ADDRESSING_STYLE", "path");
+  if (style != "path" && style != "virtual") {
+    return Error(StatusCode::kInvalidArgument,
+                 "AWS_S3_ADDRESSING_STYLE " + where + " must be path or virtual");
+  }
+  const bool is_virtual = style == "virtual";
+  S3Settings settings{.origin = std::string(endpoint).insert(endpoint.find("//") + 2,
+                                                             is_virtual ? bucket + "." : ""),
+                      .bucket_path = is_virtual ? "" : "/" + bucket,
                       .prefix = slash == std::string::npos ? "" : path.substr(slash + 1) + "/",
                       .region = read("AWS_REGION", "us-east-1"),
                       .access_key = read("AWS_ACCESS_KEY_ID"),

@@ -9,8 +9,9 @@
 namespace lockstep {
 
 struct S3Settings {
-  std::string bucket_url;  // scheme://host[:port]/bucket
-  std::string prefix;      // empty, or ends with '/'
+  std::string origin;       // scheme://host[:port]
+  std::string bucket_path;  // "/bucket"; empty if the host names the bucket
+  std::string prefix;       // empty, or ends with '/'
   std::string region;
   std::string access_key;
   std::string secret_key;

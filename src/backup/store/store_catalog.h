@@ -51,7 +51,7 @@ struct StoreCatalog {
   std::vector<StoredSegment> segments;  // sorted by `from`
   // Sorted by position. The empty state is first if the stored log starts at 0.
   std::vector<StoredBase> bases;
-  std::vector<std::string> other_keys;  // parts of bases, and remains of interrupted writes
+  std::vector<std::string> other_keys;  // sorted: parts of bases, and remains of interrupted writes
 
   // How far the stored log continues from `position` without a gap.
   [[nodiscard]] std::int64_t Reach(std::int64_t position) const;

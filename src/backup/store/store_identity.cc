@@ -11,23 +11,67 @@ namespace {
 
 constexpr const char* kStoreIdentityKey = "store.json";
 constexpr const char* kStoreFenceKey = "fence";
-constexpr std::int64_t kStoreVersion = 1;
+// Earlier programs can still read a store without encryption.
+constexpr std::int64_t kPlainStoreVersion = 1;
+constexpr std::int64_t kEncryptedStoreVersion = 2;
 
-}  // namespace
+struct StoreIdentity {
+  std::string cluster_id;
+  std::string key_id;  // empty: not encrypted
+};
 
-Result<std::string> ReadStoreCluster(ObjectStore& store) {
+Result<StoreIdentity> ReadStoreIdentity(ObjectStore& store) {
   const auto text = store.Get(kStoreIdentityKey);
   if (!text) {
     const StatusCode code = text.error().code();
     return Error(code, (code == StatusCode::kNotFound ? "there is no backup store: " : "") +
                            text.error().message());
   }
-  return ReadJson<std::string>(*text, kStoreIdentityKey, [](JsonReader& reader, std::string& id) {
-    id = reader.Text("clusterId");
-    return reader.Number("version") > kStoreVersion
-               ? Status(StatusCode::kUnimplemented, "the store needs a newer program")
-               : Status::Ok();
-  });
+  return ReadJson<StoreIdentity>(
+      *text, kStoreIdentityKey, [](JsonReader& reader, StoreIdentity& identity) {
+        identity.cluster_id = reader.Text("clusterId");
+        reader.Take("keyId", identity.key_id);
+        return reader.Number("version") > kEncryptedStoreVersion
+                   ? Status(StatusCode::kUnimplemented, "the store needs a newer program")
+                   : Status::Ok();
+      });
+}
+
+Status CreateStore(ObjectStore& store, const std::string& cluster_id) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, store.List());
+  for (const std::string& key : keys) {
+    if (!key.starts_with(kStoreIdentityKey)) {
+      return {StatusCode::kInvalidArgument,
+              "the location is neither empty nor a backup store: it holds " + key};
+    }
+  }
+  const std::string key_id = store.key_id();
+  return store.PutIfAbsent(
+      kStoreIdentityKey, JsonObject([&](JsonWriter& json) {
+        json.Field("version", key_id.empty() ? kPlainStoreVersion : kEncryptedStoreVersion);
+        json.Field("clusterId", cluster_id);
+        if (!key_id.empty()) {
+          json.Field("keyId", key_id);
+        }
+      }));
+}
+
+}  // namespace
+
+Result<std::string> ReadStoreCluster(ObjectStore& store) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto identity, ReadStoreIdentity(store));
+  return identity.cluster_id;
+}
+
+Result<bool> IsStoreEncrypted(ObjectStore& store) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto identity, ReadStoreIdentity(store));
+  if (!identity.key_id.empty() && identity.key_id != store.key_id()) {
+    return Error(StatusCode::kInvalidArgument,
+                 store.key_id().empty()
+                     ? "the store is encrypted: name its key in --key, or in a node's backup_key"
+                     : "the store is encrypted with another key");
+  }
+  return !identity.key_id.empty();
 }
 
 Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id) {
@@ -41,23 +85,18 @@ Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id) {
 }
 
 Status ClaimStore(ObjectStore& store, const std::string& cluster_id) {
-  if (Status status = CheckStoreCluster(store, cluster_id);
-      status.code() != StatusCode::kNotFound) {
-    return status;
+  Status status = CheckStoreCluster(store, cluster_id);
+  if (status.code() == StatusCode::kNotFound) {
+    LOCKSTEP_RETURN_IF_ERROR(CreateStore(store, cluster_id));
+    status = CheckStoreCluster(store, cluster_id);  // another cluster's backup may have been first
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, store.List());
-  for (const std::string& key : keys) {
-    if (!key.starts_with(kStoreIdentityKey)) {
-      return {StatusCode::kInvalidArgument,
-              "the location is neither empty nor a backup store: it holds " + key};
-    }
+  LOCKSTEP_RETURN_IF_ERROR(status);
+  LOCKSTEP_ASSIGN_OR_RETURN(const bool is_encrypted, IsStoreEncrypted(store));
+  if (!is_encrypted && !store.key_id().empty()) {
+    return {StatusCode::kInvalidArgument,
+            "the store is not encrypted; a backup with a key needs a new store"};
   }
-  const std::string text = JsonObject([&](JsonWriter& json) {
-    json.Field("version", kStoreVersion);
-    json.Field("clusterId", cluster_id);
-  });
-  LOCKSTEP_RETURN_IF_ERROR(store.PutIfAbsent(kStoreIdentityKey, text));
-  return CheckStoreCluster(store, cluster_id);  // another cluster's backup may have been first
+  return Status::Ok();
 }
 
 Status FenceStore(ObjectStore& store) {

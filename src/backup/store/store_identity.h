@@ -14,8 +14,10 @@ namespace lockstep {
 // kInvalidArgument: the store belongs to another cluster.
 Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id);
 // Like CheckStoreCluster, but first creates the store if the location is empty. kInvalidArgument:
-// the location holds something else.
+// the location holds something else, or is not encrypted as this process would.
 Status ClaimStore(ObjectStore& store, const std::string& cluster_id);
+// kInvalidArgument: it is, but not with this process's key.
+[[nodiscard]] Result<bool> IsStoreEncrypted(ObjectStore& store);
 
 // A promotion fences the store and then lists it. The backup uploads and then looks for the fence,
 // before it confirms a payment. So the promotion finds every entry that the store has confirmed.

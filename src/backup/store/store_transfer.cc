@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "backup/store/read_ahead.h"
 #include "base/crc32c.h"
 #include "base/os/posix_file.h"
 #include "base/strings.h"
@@ -15,12 +16,15 @@ namespace lockstep {
 namespace {
 
 constexpr auto kPartStep = static_cast<std::int64_t>(kStorePartBytes);
+// Most segments are small, so their round trips count. Parts are large.
+constexpr std::size_t kSegmentConnections = 32;
+constexpr std::size_t kPartConnections = 8;
 
 Status DamagedObject(const std::string& key, const std::string& why) {
   return {StatusCode::kCorruption, "damage: " + key + ": " + why};
 }
 
-Result<std::string> GetRequiredObject(ObjectStore& store, const std::string& key) {
+Result<std::string> GetRequiredObject(auto& store, const std::string& key) {
   auto bytes = store.Get(key);
   if (!bytes && bytes.error().code() == StatusCode::kNotFound) {
     return std::unexpected(DamagedObject(key, "the object is missing"));
@@ -32,7 +36,7 @@ std::string PartPrefix(const StoredBase& base, std::size_t file) {
   return base.Name() + "." + std::to_string(file) + ".";
 }
 
-Status DownloadBaseFile(ObjectStore& store, const std::string& prefix, const BackupFile& file,
+Status DownloadBaseFile(ReadAhead& store, const std::string& prefix, const BackupFile& file,
                         const std::string& path) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(std::filesystem::path(path).parent_path()));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto output, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
@@ -47,15 +51,8 @@ Status DownloadBaseFile(ObjectStore& store, const std::string& prefix, const Bac
                                  : DamagedObject(prefix + "*", file.name + " has a wrong checksum");
 }
 
-}  // namespace
-
-bool IsChunkOfCluster(const LogChunk& chunk, std::string_view cluster_id) {
-  std::uint64_t id = 0;
-  return ParseExact(cluster_id, id, 16) && id == chunk.header().cluster_id;
-}
-
-Result<std::vector<LogChunk>> ReadStoredSegment(ObjectStore& store, const StoredSegment& segment,
-                                                std::string_view cluster_id) {
+Result<std::vector<LogChunk>> ReadSegmentFrom(auto& store, const StoredSegment& segment,
+                                              std::string_view cluster_id) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, GetRequiredObject(store, segment.Key()));
   const auto damaged = [&](const std::string& why) {
     return std::unexpected(DamagedObject(segment.Key(), why));
@@ -83,8 +80,34 @@ Result<std::vector<LogChunk>> ReadStoredSegment(ObjectStore& store, const Stored
   return chunks;
 }
 
+// The segments that cover (from, to] if none is damaged.
+std::vector<std::string> SegmentKeys(const StoreCatalog& catalog, std::int64_t from,
+                                     std::int64_t to) {
+  std::vector<std::string> keys;
+  for (const StoredSegment& segment : catalog.segments) {
+    if (from < to && segment.from <= from && segment.to > from) {
+      keys.push_back(segment.Key());
+      from = segment.to;
+    }
+  }
+  return keys;
+}
+
+}  // namespace
+
+bool IsChunkOfCluster(const LogChunk& chunk, std::string_view cluster_id) {
+  std::uint64_t id = 0;
+  return ParseExact(cluster_id, id, 16) && id == chunk.header().cluster_id;
+}
+
+Result<std::vector<LogChunk>> ReadStoredSegment(ObjectStore& store, const StoredSegment& segment,
+                                                std::string_view cluster_id) {
+  return ReadSegmentFrom(store, segment, cluster_id);
+}
+
 Status VisitStoredLog(ObjectStore& store, const StoreCatalog& catalog, std::int64_t from,
                       std::int64_t to, const std::function<Status(const LogChunk&)>& visit) {
+  ReadAhead ahead(store, SegmentKeys(catalog, from, to), kSegmentConnections);
   Status failure;
   for (const StoredSegment& segment : catalog.segments) {
     if (from >= to || segment.from > from) {
@@ -93,9 +116,12 @@ Status VisitStoredLog(ObjectStore& store, const StoreCatalog& catalog, std::int6
     if (segment.to <= from) {
       continue;
     }
-    const auto chunks = ReadStoredSegment(store, segment, catalog.cluster_id);
+    const auto chunks = ReadSegmentFrom(ahead, segment, catalog.cluster_id);
     if (!chunks) {
       failure = chunks.error();
+      if (failure.code() != StatusCode::kCorruption) {
+        break;
+      }
       continue;
     }
     for (const LogChunk& chunk : *chunks) {
@@ -134,19 +160,33 @@ Status UploadBaseParts(const StoredBase& base, const BackupManifest& manifest,
   return Status::Ok();
 }
 
+Result<BackupManifest> ReadBaseManifest(ObjectStore& store, const StoredBase& base) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, GetRequiredObject(store, base.ManifestKey()));
+  auto manifest = ParseBackupManifest(text);
+  return manifest ? std::move(manifest)
+                  : std::unexpected(DamagedObject(base.ManifestKey(), manifest.error().message()));
+}
+
+std::vector<std::string> BasePartKeys(const StoredBase& base, const BackupManifest& manifest) {
+  std::vector<std::string> keys;
+  for (std::size_t index = 0; index < manifest.files.size(); ++index) {
+    for (std::int64_t part = 0; part * kPartStep < manifest.files[index].bytes; ++part) {
+      keys.push_back(PartPrefix(base, index) + std::to_string(part));
+    }
+  }
+  return keys;
+}
+
 Status DownloadBase(ObjectStore& store, const StoredBase& base, const std::string& directory) {
   if (base.IsEmptyState()) {
     return Status::Ok();
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, GetRequiredObject(store, base.ManifestKey()));
-  const auto manifest = ParseBackupManifest(text);
-  if (!manifest) {
-    return DamagedObject(base.ManifestKey(), manifest.error().message());
-  }
-  for (std::size_t index = 0; index < manifest->files.size(); ++index) {
-    const BackupFile& file = manifest->files[index];
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto manifest, ReadBaseManifest(store, base));
+  ReadAhead parts(store, BasePartKeys(base, manifest), kPartConnections);
+  for (std::size_t index = 0; index < manifest.files.size(); ++index) {
+    const BackupFile& file = manifest.files[index];
     LOCKSTEP_RETURN_IF_ERROR(
-        DownloadBaseFile(store, PartPrefix(base, index), file, directory + "/" + file.name));
+        DownloadBaseFile(parts, PartPrefix(base, index), file, directory + "/" + file.name));
   }
   return Status::Ok();
 }

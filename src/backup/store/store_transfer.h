@@ -36,6 +36,9 @@ Status VisitStoredLog(ObjectStore& store, const StoreCatalog& catalog, std::int6
 Status UploadBaseParts(const StoredBase& base, const BackupManifest& manifest,
                        const std::string& directory,
                        const std::function<Status(const std::string&, std::string_view)>& put);
+[[nodiscard]] Result<BackupManifest> ReadBaseManifest(ObjectStore& store, const StoredBase& base);
+[[nodiscard]] std::vector<std::string> BasePartKeys(const StoredBase& base,
+                                                    const BackupManifest& manifest);
 // Downloads and verifies the files. `directory` must be empty.
 Status DownloadBase(ObjectStore& store, const StoredBase& base, const std::string& directory);
 

@@ -84,6 +84,7 @@ std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
   };
   return {
       {"cluster", "offsite_store", setting::Text(config.offsite_store)},
+      {"cluster", "backup_key", setting::Text(config.backup_key)},
       {"standby", "host", setting::Text(standby.host)},
       {"standby", "port", port(standby.port, setting::kLastPort)},
       {"standby", "peer_port", port(standby.peer_port, UINT16_MAX)},

@@ -111,7 +111,8 @@ struct ExchangeConfig {
   std::int64_t standby_lease_seconds = 0;
   // The backup store that confirms payments (docs/offsite.md); empty: none.
   std::string offsite_store;
-  AeronOptions aeron;  // the process sets members, directory, clock and jars
+  std::string backup_key;  // the file with the key of backup stores; empty: they are not encrypted
+  AeronOptions aeron;      // the process sets members, directory, clock and jars
   // The directory of the API keys; empty: the data directory.
   std::string key_directory;
   [[nodiscard]] const std::string& KeyDirectory() const {

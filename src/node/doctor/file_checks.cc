@@ -124,6 +124,7 @@ std::vector<std::string> FindAccessFaults(const ExchangeConfig& config,
                                            config.tls.key,
                                            config.trusted_ca,
                                            config.auth.secret,
+                                           config.backup_key,
                                            keys / data_part::kMasterKey.name,
                                            keys / data_part::kSealedKeys.name};
   std::vector<std::string> faults;
@@ -137,7 +138,7 @@ std::vector<std::string> FindAccessFaults(const ExchangeConfig& config,
   }
   for (const fs::path& file : {keys / data_part::kMasterKey.name, fs::path(config.auth.secret)}) {
     // Root's view of a key that the service reads through its group would be a false alarm.
-    if (const auto key = MasterKey::Load(file);
+    if (const auto key = MasterKey::LoadShared(file);
         user.id != 0 && !key && key.error().code() == StatusCode::kInvalidArgument) {
       faults.push_back(key.error().message());
     }

@@ -114,9 +114,12 @@ Status OldCluster::FetchFrom(const std::string& address) {
   return Status::Ok();
 }
 
-Status OldCluster::FenceAndDrainStore(const std::string& location, const std::string& s3_settings) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, OpenObjectStore(location, s3_settings));
+Status OldCluster::FenceAndDrainStore(const StoreAccess& access) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, OpenObjectStore(access));
   LOCKSTEP_RETURN_IF_ERROR(CheckStoreCluster(*store, fmt::format("{:016x}", progress_.cluster_id)));
+  if (const auto readable = IsStoreEncrypted(*store); !readable) {
+    return readable.error();
+  }
   LOCKSTEP_RETURN_IF_ERROR(FenceStore(*store));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto catalog, ReadStoreCatalog(*store));
   return VisitStoredLog(*store, catalog, log_.end(), catalog.End(),

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "backup/store/object_store.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "client/credentials.h"
@@ -35,8 +36,7 @@ class OldCluster {
   [[nodiscard]] Status FenceAndDrain(const Fence& fence);
   // Fences the cluster's off-site store, and fetches what the standby lacks. Fails if the store is
   // unreachable, belongs to another cluster, or does not continue the standby's log to its end.
-  [[nodiscard]] Status FenceAndDrainStore(const std::string& location,
-                                          const std::string& s3_settings);
+  [[nodiscard]] Status FenceAndDrainStore(const StoreAccess& access);
 
   [[nodiscard]] const StandbyProgress& progress() const { return progress_; }
   [[nodiscard]] std::size_t fenced_members() const { return fenced_members_; }

@@ -158,7 +158,10 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
   if (!old.is_drained() && !config_.offsite_store.empty()) {
     LogInfo("promote", "fencing the backup store, and fetching its log");
     LOCKSTEP_RETURN_IF_ERROR(
-        UnlessForced(old.FenceAndDrainStore(config_.offsite_store, options_.s3_settings)));
+        UnlessForced(old.FenceAndDrainStore({.location = config_.offsite_store,
+                                             .s3_settings = options_.s3_settings,
+                                             .key_file = config_.backup_key,
+                                             .is_patient = true})));
   }
   LOCKSTEP_RETURN_IF_ERROR(check_state());
   fenced_members_ = old.fenced_members();

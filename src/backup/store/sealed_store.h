@@ -1,0 +1,20 @@
+// Encrypts the log and the base backups before they leave this machine.
+//
+// A store is encrypted from its creation or never: its identity names the key. Each object is
+// sealed together with its name, so none can stand in for another.
+// Errors of Get: kCorruption for a changed object, kInvalidArgument for a missing or wrong key.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "backup/store/object_store.h"
+#include "base/status.h"
+
+namespace lockstep {
+
+// `key_file` may be empty. kInvalidArgument: it is not a key file.
+[[nodiscard]] Result<std::unique_ptr<ObjectStore>> WithEncryption(
+    std::unique_ptr<ObjectStore> store, const std::string& key_file);
+
+}  // namespace lockstep
