@@ -94,7 +94,7 @@ lockstep_library(auth_service COLD DEPENDS lockstep_auth_feed lockstep_gateway_a
 lockstep_library(relay DEPENDS lockstep_gateway_api)
 lockstep_library(edge DEPENDS lockstep_relay lockstep_gateway_rate_limit lockstep_gateway_streams lockstep_market_data lockstep_client)
 lockstep_library(coordinator COLD DEPENDS lockstep_store lockstep_client lockstep_gateway_admin lockstep_relay lockstep_sequencer_members)
-lockstep_library(backup COLD DEPENDS lockstep_client PkgConfig::ZSTD)
+lockstep_library(backup COLD DEPENDS lockstep_auth lockstep_client PkgConfig::ZSTD)
 target_link_libraries(lockstep_backup PRIVATE CURL::libcurl EXPAT::EXPAT)
 lockstep_library(log_replay COLD DEPENDS lockstep_engine lockstep_sequencer_journal lockstep_sequencer_aeron lockstep_history lockstep_backup)
 lockstep_library(planning COLD DEPENDS lockstep_engine lockstep_client lockstep_net_web)
@@ -106,6 +106,7 @@ lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_seq
 lockstep_library(node COLD
   DEPENDS lockstep_engine lockstep_sequencer_journal lockstep_sequencer_aeron lockstep_market_data_streams lockstep_gateway_sbe lockstep_auth_service
   lockstep_gateway_binance lockstep_gateway_fix lockstep_pages lockstep_edge lockstep_coordinator lockstep_log_replay tomlplusplus::tomlplusplus)
+lockstep_library(layout COLD DEPENDS lockstep_node)
 
 include(cmake/sdk.cmake)
 lockstep_programs()

@@ -73,6 +73,7 @@ nav:
       - Set up:
           - docs/exchange.md
           - docs/production.md
+          - docs/layout.md
           - docs/clusters.md
           - Deployment: deploy/README.md
           - docs/capacity.md

@@ -84,7 +84,7 @@ function(lockstep_test_executable name sources)
   lockstep_used_libraries(${name} "${sources}" used)
   list(PREPEND used ${ARGN})
   # These libraries call the engine, whose code each executable links in one of two forms (libraries.cmake).
-  if(used MATCHES "lockstep_(engine|model|log_replay|planning|demo|node|testing|cluster_fixtures)(;|$)")
+  if(used MATCHES "lockstep_(engine|model|log_replay|planning|demo|node|layout|testing|cluster_fixtures)(;|$)")
     list(PREPEND used lockstep_engine_for_tests)
   endif()
   add_executable(${name} ${sources})

@@ -70,7 +70,7 @@ class Host:
         for folder in ("etc/lockstep", "var/lib/lockstep-auth", "var/tmp"):
             (self.root / folder).mkdir(parents=True, exist_ok=True)
         etc, auth = self.root / "etc/lockstep", self.root / "var/lib/lockstep-auth"
-        for name, to in (("feed.secret", etc), ("feed.secret", etc / "auth-feed.secret"), ("auth-master.key", auth / "master.key"), ("first-records.db", auth), ("auth.db", auth)):
+        for name, to in (("feed.secret", etc), ("backup.key", etc), ("feed.secret", etc / "auth-feed.secret"), ("auth-master.key", auth / "master.key"), ("first-records.db", auth), ("auth.db", auth)):
             if (self.bundle / name).exists():
                 shutil.copy(self.bundle / name, to)
         key = self.site.keys["admin"]

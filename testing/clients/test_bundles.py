@@ -53,7 +53,7 @@ def test_each_private_key_is_in_one_file_that_only_its_owner_reads(cluster):
     secrets += [tunnel_values(cluster / host, "PrivateKey")[0].encode() for host in HOSTS]
     secrets += [key["apiSecret"].encode() for key in json.loads((cluster / "keys.json").read_text()).values()]
     assert [sum(secret in content for content in files.values()) for secret in secrets] == [1] * 12
-    for shared in ("feed.secret", "auth-master.key", "first-records.db"):
+    for shared in ("feed.secret", "backup.key", "auth-master.key", "first-records.db"):
         assert len({(cluster / host / shared).read_bytes() for host in HOSTS}) == 1
     assert [path for path in (cluster, *cluster.rglob("*")) if path.stat().st_mode & 0o077] == []
 
@@ -73,7 +73,10 @@ def test_settings_and_tunnels_agree(cluster):
         assert f"LOCKSTEP_AUTH_HOME={':9110,'.join(addresses)}:9110\n" in (cluster / host / "auth-home.env").read_text()
         assert 1408 + 28 <= int(tunnel_values(cluster / host, "MTU")[0]) <= 1500 - 60
     assert tunnel_values(cluster / MEMBERS[1], "Endpoint") == ["10.0.0.1:9099", "[2001:db8::3]:9099", "192.0.2.4:9099"]
-    assert tunnel_values(cluster / STANDBY, "Endpoint")[0] == "a.example.com:9099"
+    # wg would refuse the whole file while that name is unknown.
+    assert tunnel_values(cluster / STANDBY, "Endpoint") == ["192.0.2.2:9099", "[2001:db8::3]:9099"]
+    assert tunnel_values(cluster / STANDBY, "#Named Endpoint") == ["a.example.com:9099"]
+    assert [(cluster / host / "find-peers.sh").exists() for host in HOSTS] == [False, False, False, True]
 
 
 def test_a_certificate_is_valid_for_its_own_host_also_after_renewal(cluster):
@@ -121,6 +124,43 @@ def test_install_reads_complete_bundles_of_both_formats(tmp_path, release):
         assert "nonsense" in lockstep(tmp_path, f"cluster install cluster/{host}").stderr
     (tmp_path / "cluster/192.0.2.1/auth-master.key").write_bytes(b"cut")
     assert "auth-master.key is damaged" in lockstep(tmp_path, "cluster install cluster/192.0.2.1").stderr
+
+
+@pytest.mark.parametrize("release", [None, "a78fe3f"])
+def test_a_directory_from_options_is_described_with_its_edits(tmp_path, release):
+    program = unpack(release, tmp_path) if release else LOCKSTEP
+    options = f"--name main --closed --jumbo-frames --standby {STANDBY} a.example.com=10.0.0.1 192.0.2.2 192.0.2.3"
+    subprocess.run([program, "cluster", "init", "--operator", "olga", *options.split()], cwd=tmp_path, input=b"correct horse battery", check=True)
+    for at, path in enumerate(tmp_path.glob("cluster/*/node.toml")):
+        assert at == 0 or "other edits" in lockstep(tmp_path, "cluster describe").stderr
+        path.write_text(path.read_text() + "[engine]\nmax_orders = 5000000\n")
+    text = lockstep(tmp_path, "cluster describe").stdout
+    cluster = {"name": "main", "members": ["a.example.com=10.0.0.1", "192.0.2.2", "192.0.2.3"], "standby": STANDBY, "settings": {"engine": {"max_orders": 5000000}}}
+    lenient = {"strict": False, "encrypt_backups": False} if release else {}
+    assert tomllib.loads(text) == {"tunnel_network": "198.19.0.0/28", "closed": True, "jumbo_frames": True, "clusters": [cluster], **lenient}
+
+    (tmp_path / "layout.toml").write_text(text)
+    assert lockstep(tmp_path, "cluster init --operator olga --file layout.toml --directory again").returncode == 0
+    before, after = (tomllib.loads((tmp_path / name / STANDBY / "node.toml").read_text()) for name in ("cluster", "again"))
+    assert before | {"auth": None} == after | {"auth": None}
+
+
+def test_a_layout_as_word_saves_it_gives_each_host_only_its_own_secrets(tmp_path):
+    text = (ROOT / "deploy/layout.toml").read_text().replace('"A"', "\u201cA\u201d").replace("edges", "Edges")
+    (tmp_path / "layout.toml").write_text(text, "utf-16", newline="\r\n")
+    assert lockstep(tmp_path, "cluster init --operator olga --file layout.toml").returncode == 0
+
+    def holders(name):
+        return sorted(int(path.parent.suffix[1:]) for path in tmp_path.glob(f"cluster/*/{name}"))
+
+    assert [holders(name) for name in ("auth-master.key", "coordinator-key.env", "feeder-*.json", "edge-key.pem")] == [[1, 2, 3], [1, 2, 3], [7, 8, 9], [10]]
+    assert holders("feed.secret") == holders("wireguard.conf") == list(range(1, 10))
+    assert len({path.read_bytes() for path in tmp_path.glob("cluster/*/ca.pem")}) == 1
+
+    before = files_in(tmp_path / "cluster")
+    (tmp_path / "layout.toml").write_text(text.replace('"192.0.2.5", "192.0.2.6"', '"b2", "b3"'))
+    done = lockstep(tmp_path, "cluster apply layout.toml --ssh false")
+    assert (done.returncode, files_in(tmp_path / "cluster")) == (2, before) and "layout.toml:18: replacing 2 of 3" in done.stderr
 
 
 def test_five_hosts_with_options(tmp_path):

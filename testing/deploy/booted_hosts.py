@@ -127,10 +127,10 @@ class Host:
         """Returns a path to a file in root's home."""
         return pathlib.Path("/proc", str(self.pid), "root", "root", path)
 
-    def attempt(self, script, text=""):
+    def attempt(self, script, text="", seconds=TIMEOUT_S):
         """Runs a shell script in root's home, with `text` on standard input."""
         return subprocess.run(["nsenter", "--all", f"--target={self.pid}", "bash", "-e", "-c", f"cd; {script}"], env=ENVIRONMENT, input=text, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=TIMEOUT_S)
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=seconds)
 
     def run(self, script, text="", code=0):
         """Returns the output. Raises AssertionError for another exit code."""

@@ -3,34 +3,19 @@
 
 PACKAGES names the directory with the .deb files."""
 
-import contextlib
 import json
-import os
-import pathlib
 import re
-import shlex
-import shutil
 import ssl
 import struct
 import sys
-import tempfile
 import unittest
-import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
-from bare_debian import BareDebian
-from booted_hosts import Host, Switch, own_cgroup, prepare_image
-from local_processes import ROOT, Process, wait_until
-from machine import SmallDisk
+from booted_hosts import Switch
+from local_processes import Process, wait_until
+from production_site import CREATE, INSTALL, PASSWORD, TRADE, Site, commands, prepare_site
 
-PACKAGES = pathlib.Path(os.environ.get("PACKAGES", ROOT / "build/package"))
-PASSWORD = "correct horse battery"
-CREATE, INSTALL, TRADE = "1. Create the bundles", "2. Install each host", "3. Open a market and trade"
-
-
-def commands(heading):
-    """Returns the first block of commands after a heading of the page."""
-    return re.search(rf"# {re.escape(heading)}\n.*?```sh\n(.*?)```", (ROOT / "docs/production.md").read_text(), re.DOTALL)[1].splitlines()
+setUpModule = prepare_site
 
 
 def ipv4_packets(capture):
@@ -41,71 +26,6 @@ def ipv4_packets(capture):
         if capture[at + 28:at + 30] == b"\x08\x00":
             yield capture[at + 30:at + 16 + size]
         at += 16 + size
-
-
-def setUpModule():
-    if os.geteuid() != 0 or own_cgroup() is None or not os.path.exists("/dev/net/tun") or not shutil.which("tcpdump"):
-        raise unittest.SkipTest("the hosts need root, cgroup v2, /dev/net/tun and tcpdump")
-    directory = pathlib.Path(unittest.enterModuleContext(tempfile.TemporaryDirectory(prefix="lockstep-production-")))
-    Site.package, = PACKAGES.glob("lockstep_*.deb")
-    debian = BareDebian(directory)
-    unittest.addModuleCleanup(debian.close)
-    prepare_image(debian, Site.package)
-    disks = SmallDisk(directory / "hosts", "4g")
-    unittest.addModuleCleanup(disks.unmount)
-    Site.image, Site.directory, Site.switch = debian.root, disks.path, Switch()
-
-
-class Site(unittest.TestCase):
-    """The operator's machine, three hosts for members, and a fourth host."""
-
-    @classmethod
-    def setUpClass(cls):
-        hosts = [Host(cls.image, cls.directory, cls.switch, number) for number in (1, 2, 3, 4, 100)]
-        for host in hosts:
-            cls.addClassCleanup(host.destroy)
-            host.boot()
-        *cls.members, cls.fourth, cls.operator = hosts
-        shutil.copy(cls.package, cls.operator.path("."))
-
-    @classmethod
-    def operate(cls, lines):
-        return "".join(cls.operator.run(line, PASSWORD + "\n") for line in lines)
-
-    @classmethod
-    def install(cls, host, lines=slice(None)):
-        return "".join(cls.operator.run(f"ssh root@{host.address} {shlex.quote(line.replace('192.0.2.1', host.address))}") for line in commands(INSTALL)[lines])
-
-    def copy_bundle(self, host, to):
-        self.operator.run(f"scp -r lockstep_*.deb cluster/{host.address} root@{to.address}:")
-
-    def request(self, host, path, port=8080, body=None, token=None):
-        """Sends a request as a client that trusts only the cluster's CA."""
-        tls = ssl.create_default_context(cafile=self.operator.path("cluster/ca.pem"))
-        tls.verify_flags |= ssl.VERIFY_X509_STRICT
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=tls))
-        request = urllib.request.Request(f"https://{host.address}:{port}{path}", body and body.encode(), {"Authorization": f"Bearer {token}"} if token else {})
-        with opener.open(request, timeout=30) as response:
-            return response.read().decode()
-
-    def try_request(self, *arguments, **options):
-        with contextlib.suppress(OSError):
-            return self.request(*arguments, **options)
-
-    def log_in(self, host):
-        wait_until(lambda: self.try_request(host, "/healthz", 8070), host.journal)
-        wait_until(lambda: self.try_request(host, "/auth/v1/login", 8070, json.dumps({"name": "olga", "password": PASSWORD})), host.journal)
-
-    def trades(self, host):
-        return len(json.loads(self.try_request(host, "/api/v3/trades?symbol=ZTESTAZTESTB") or "[]"))
-
-    def trade(self, hosts):
-        """Makes a trade, waits until all `hosts` have it, and returns its client order ids."""
-        before = max(wait_until(lambda host=host: self.trades(host), host.journal) for host in hosts)
-        output = self.operator.run("lockstep cluster smoke-test")
-        for host in hosts:
-            wait_until(lambda host=host: self.trades(host) > before, host.journal)
-        return [found.encode() for found in re.findall(r"clientOrderId=(\S+)", output)]
 
 
 class ThreeHosts(Site):

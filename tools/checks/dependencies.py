@@ -54,7 +54,7 @@ LIBRARIES = {
     "relay": "net protocol routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
     "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay reconciliation",
-    "backup": "net protocol client",
+    "backup": "net protocol auth client",
     "log_replay": "protocol engine sequencer sequencer/journal sequencer/aeron history backup",
     "planning": "net/web protocol engine",
     "tables": "",
@@ -64,8 +64,9 @@ LIBRARIES = {
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
+    "layout": "net net/web protocol auth routing backup node",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup log_replay planning tables traffic feeder demo liabilities liabilities/cut reconciliation coordinator node",
+            "auth_service backup log_replay planning tables traffic feeder demo liabilities liabilities/cut reconciliation coordinator node layout",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.

@@ -3,7 +3,7 @@
 source tools/dev/lib/compile.sh
 source tools/dev/lib/stages.sh
 
-setup operators
+setup operators test-all
 ./dev package
 export LOCKSTEP=$PWD/build/release/lockstep
 say "testing alerts, dashboard and packages"
@@ -21,6 +21,7 @@ for at in "${!parts[@]}"; do
   wait "${pids[$at]}" || code=$?
   stage "${parts[$at]// /-}" replay_outcome "build/logs/operators-${parts[$at]// /-}.log" "$code"
 done
-# The nine nodes of the demo need the machine for themselves.
+# The nine nodes of the demo, and those of the layout, need the machine for themselves.
 stage archive_test.py python3 testing/deploy/archive_test.py
+stage layout_test.py python3 testing/deploy/layout_test.py
 end_stages

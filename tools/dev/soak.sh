@@ -115,7 +115,13 @@ soak_conda() {
   LOCKSTEP_SETUP=conda LOCKSTEP_WERROR=OFF DEMO_SECONDS=10 stage conda "$clone/dev" demo
 }
 
+soak_layout() {
+  setup operators
+  ./dev package debian
+  LOCKSTEP_LAYOUT_FULL=1 stage layout python3 testing/deploy/layout_test.py
+}
+
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody fix upgrades continuity greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "base/status.h"
 
@@ -16,6 +17,11 @@ struct InstallOptions {
   std::string bundle;
   bool is_behind_nat = false;
   bool skips_start = false;  // leaves the data directories empty, for a restore
+  // The next three are for `cluster apply`. An update never keeps an edited file that must change,
+  // loads the tunnel's new keys, and stops the services that the bundle no longer has.
+  bool is_update = false;
+  bool only_checks = false;
+  std::vector<std::string> restarts;  // units
 };
 
 [[nodiscard]] Status InstallBundle(const InstallOptions& options);

@@ -3,24 +3,16 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#include <array>
 #include <cerrno>
-#include <cstddef>
 #include <expected>
 #include <filesystem>
-#include <map>
-#include <span>
 #include <string>
 #include <system_error>
 #include <utility>
 #include <vector>
 
-#include "apps/setup/bundle_texts.h"
-#include "apps/setup/cluster_authority.h"
-#include "apps/setup/cluster_plan.h"
-#include "apps/setup/host_bundle.h"
-#include "auth/crypto/base64.h"
-#include "auth/crypto/master_key.h"
+#include "apps/setup/host_system.h"
+#include "apps/setup/service_keys.h"
 #include "auth/crypto/private_file.h"
 #include "auth/key_store.h"
 #include "auth_service/action.h"
@@ -30,35 +22,19 @@
 #include "base/hex.h"
 #include "base/os/plain_text.h"
 #include "base/os/posix_file.h"
+#include "base/os/shell_command.h"
 #include "base/status.h"
 #include "base/strings.h"
 #include "client/credentials.h"
+#include "layout/bundle_maker.h"
+#include "layout/bundle_texts.h"
+#include "layout/cluster_authority.h"
+#include "layout/exchange_directory.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
 
 namespace lockstep::setup {
 namespace {
-
-struct ClusterSecrets {
-  std::string cluster_id;
-  std::string feed_secret;
-  PemPair authority;
-  std::map<int, TunnelKeys> tunnel_keys;
-  TextsByName auth_store;
-  KeysFile operator_keys;
-};
-
-std::string RandomString(std::size_t size) {
-  std::string bytes(size, '\0');
-  randombytes_buf(bytes.data(), size);
-  return bytes;
-}
-
-TunnelKeys CreateTunnelKeys() {
-  std::array<unsigned char, crypto_box_SECRETKEYBYTES> secret{};
-  std::array<unsigned char, crypto_box_PUBLICKEYBYTES> shown{};
-  crypto_box_keypair(shown.data(), secret.data());  // X25519, as in WireGuard
-  return {.private_key = Base64Encode(std::as_bytes(std::span(secret)), Base64Form::kStandard),
-          .public_key = Base64Encode(std::as_bytes(std::span(shown)), Base64Form::kStandard)};
-}
 
 // The maker and the taker are sub-accounts for `lockstep cluster smoke-test`.
 Status CreateOperator(const std::string& store, const std::string& name,
@@ -91,82 +67,63 @@ Status CreateOperator(const std::string& store, const std::string& name,
   return Status::Ok();
 }
 
-// Uses the directory `scratch` for the Auth service's store, and removes it on success.
-Result<ClusterSecrets> CreateSecrets(const ClusterPlan& plan, const std::string& password,
-                                     const std::string& scratch) {
-  if (sodium_init() < 0) {
-    return Error(StatusCode::kIoError, "this machine has no source of random numbers");
+// Uses `directory`/.auth for the Auth service's store, and removes it on success.
+Status CreateFirstRecords(const Layout& layout, const NewExchange& options,
+                          const std::string& directory, ExchangeDirectory& exchange) {
+  const std::string scratch = directory + "/.auth";
+  KeysFile keys;
+  LOCKSTEP_RETURN_IF_ERROR(CreateOperator(scratch, options.operator_name, options.password, keys));
+  LOCKSTEP_RETURN_IF_ERROR(WritePrivateFile(directory + "/keys.json", AsBytes(KeysFileText(keys))));
+  const std::string auth = "env -i LD_LIBRARY_PATH=\"$LD_LIBRARY_PATH\" " + OwnProgramWord() +
+                           " auth --data " + ShellWord(scratch);
+  for (const std::string& name : ServiceKeyNames(layout)) {
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange.service_keys[name], CreateServiceKey(name, auth, RunShell));
+    LOCKSTEP_RETURN_IF_ERROR(SaveServiceKey(directory, name, exchange.service_keys[name]));
   }
-  ClusterSecrets secrets;
-  LOCKSTEP_RETURN_IF_ERROR(
-      CreateOperator(scratch, plan.options.operator_name, password, secrets.operator_keys));
-  const auto records = ReadExactly(scratch + "/auth.db");
-  const auto master_key = ReadExactly(scratch + "/master.key");
-  if (!records || !master_key) {
-    return std::unexpected(records ? master_key.error() : records.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(exchange.shared[kBundledFirstRecords],
+                            ReadExactly(scratch + "/auth.db"));
+  LOCKSTEP_ASSIGN_OR_RETURN(exchange.shared[kBundledMasterKey],
+                            ReadExactly(scratch + "/master.key"));
   std::error_code ignored;
   std::filesystem::remove_all(scratch, ignored);
-  secrets.auth_store = {{kBundledFirstRecords, *records}, {kBundledMasterKey, *master_key}};
-  secrets.cluster_id = HexEncode(AsBytes(RandomString(8)));
-  secrets.feed_secret = RandomString(MasterKey::kBytes);
-  LOCKSTEP_ASSIGN_OR_RETURN(secrets.authority,
-                            CreateAuthority("Lockstep cluster " + secrets.cluster_id));
-  for (const PlannedHost& host : plan.hosts) {
-    secrets.tunnel_keys[host.member] = CreateTunnelKeys();
-  }
-  return secrets;
-}
-
-Status WriteBundleOf(const PlannedHost& host, const ClusterPlan& plan,
-                     const ClusterSecrets& secrets, const std::string& directory) {
-  std::vector<std::string> names = {host.name};
-  if (host.site_address != host.name) {
-    names.push_back(host.site_address);
-  }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto tls,
-                            IssueCertificate(secrets.authority, "Lockstep: " + host.Role(), names));
-  HostBundle bundle{.cluster_id = secrets.cluster_id,
-                    .role = host.Role(),
-                    .site_address = host.site_address,
-                    .tunnel_network = plan.tunnel.Text(),
-                    .files = {{"node.toml", NodeSettingsText(plan, host)},
-                              {"ca.pem", secrets.authority.certificate},
-                              {"chain.pem", tls.certificate},
-                              {"key.pem", tls.key},
-                              {"feed.secret", secrets.feed_secret},
-                              {"wireguard.conf", WireGuardText(plan, host, secrets.tunnel_keys)},
-                              {"firewall.nft", FirewallText(plan)},
-                              {"unit-node.conf", NodeDropIn()},
-                              {"unit-tunnel.conf", TunnelDropIn()},
-                              {"unit-nftables.conf", NftablesDropIn()},
-                              {"unit-auth.conf", AuthDropIn(plan)},
-                              {"auth-home.env", AuthHomeText(plan)}}};
-  bundle.files.insert(secrets.auth_store.begin(), secrets.auth_store.end());
-  return WriteBundle(bundle, directory + "/" + host.name);
-}
-
-Status FillDirectory(const ClusterPlan& plan, const std::string& password,
-                     const std::string& directory) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto secrets,
-                            CreateSecrets(plan, password, directory + "/.auth"));
-  TextsByName files = {{"ca.pem", secrets.authority.certificate},
-                       {"ca.key", secrets.authority.key},
-                       {"keys.json", KeysFileText(secrets.operator_keys)},
-                       {"prometheus.yml", PrometheusText(plan)}};
-  for (const PlannedHost& host : plan.hosts) {
-    LOCKSTEP_RETURN_IF_ERROR(WriteBundleOf(host, plan, secrets, directory));
-    if (!host.IsStandby()) {
-      files["members.txt"] += host.Url("https", kRestPort) + "\n";
-    }
-  }
-  for (const auto& [name, text] : files) {
-    LOCKSTEP_RETURN_IF_ERROR(WritePrivateFile(directory + "/" + name, AsBytes(text)));
-  }
   return Status::Ok();
 }
 
+Status FillDirectory(const Layout& layout, const NewExchange& options,
+                     const std::string& directory) {
+  if (sodium_init() < 0) {
+    return {StatusCode::kIoError, "this machine has no source of random numbers"};
+  }
+  ExchangeDirectory exchange;
+  exchange.id = HexEncode(AsBytes(RandomBytes(8)));
+  LOCKSTEP_RETURN_IF_ERROR(CreateFirstRecords(layout, options, directory, exchange));
+  LOCKSTEP_ASSIGN_OR_RETURN(exchange.authority, CreateAuthority("Lockstep cluster " + exchange.id));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto maker, BundleMaker::Open(layout, exchange));
+  for (const PlannedHost& host : layout.hosts) {
+    LOCKSTEP_RETURN_IF_ERROR(WriteBundle(maker.Make(host), directory + "/" + host.name));
+  }
+  LOCKSTEP_RETURN_IF_ERROR(
+      WritePrivateFile(directory + "/ca.pem", AsBytes(exchange.authority.certificate)));
+  LOCKSTEP_RETURN_IF_ERROR(
+      WritePrivateFile(directory + "/ca.key", AsBytes(exchange.authority.key)));
+  return WriteLayoutFiles(layout, options.layout_text, directory);
+}
+
 }  // namespace
+
+Status WriteLayoutFiles(const Layout& layout, const std::string& layout_text,
+                        const std::string& directory) {
+  std::string members;
+  for (const PlannedHost& host : layout.MembersOf(layout.home())) {
+    members += host.Url("https", kRestPort) + "\n";
+  }
+  LOCKSTEP_RETURN_IF_ERROR(WritePrivateFile(directory + "/members.txt", AsBytes(members)));
+  LOCKSTEP_RETURN_IF_ERROR(
+      WritePrivateFile(directory + "/prometheus.yml", AsBytes(PrometheusText(layout))));
+  return layout_text.empty()
+             ? Status::Ok()
+             : WritePrivateFile(directory + "/" + kAppliedLayout, AsBytes(layout_text));
+}
 
 Status CheckUnused(const std::string& directory) {
   std::error_code ignored;
@@ -177,17 +134,17 @@ Status CheckUnused(const std::string& directory) {
   return Status::Ok();
 }
 
-Status WriteClusterDirectory(const ClusterPlan& plan, const std::string& password) {
+Status WriteExchangeDirectory(const Layout& layout, const NewExchange& options) {
   // The bundle needs a master key of its own, even if the operator's shell has another service's.
   unsetenv("LOCKSTEP_MASTER_KEY");
   unsetenv("LOCKSTEP_NEXT_MASTER_KEY");
-  const std::string& given = plan.options.directory;
+  const std::string& given = options.directory;
   const std::string directory = given.substr(0, given.find_last_not_of('/') + 1);
   std::string partial = directory + ".partial-XXXXXX";
   if (mkdtemp(partial.data()) == nullptr) {
     return IoError(directory, "mkdir", errno);
   }
-  Status status = FillDirectory(plan, password, partial);
+  Status status = FillDirectory(layout, options, partial);
   if (status.ok()) {
     status = RenameFile(partial, directory);
   }
@@ -217,6 +174,10 @@ Result<std::vector<std::string>> RenewBundles(const std::string& directory) {
       return Error(StatusCode::kInvalidArgument, path + ": " + certificate.error().message());
     }
     renewed[path] = *certificate;
+    if (const std::string edge = entry.path() / "edge-chain.pem";
+        ReadTextFile(edge).value_or("") == *old) {
+      renewed[edge] = *certificate;
+    }
   }
   if (renewed.empty()) {
     return Error(StatusCode::kInvalidArgument, directory + " has no bundles");

@@ -3,25 +3,25 @@
 #include <fmt/format.h>
 #include <rapidjson/document.h>
 
-#include <cstddef>
+#include <algorithm>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "apps/admin/json_table.h"
+#include "apps/setup/live_exchange.h"
 #include "apps/setup/operator_session.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
-#include "protocol/decimal.h"
+#include "layout/market_plan.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep::setup {
 namespace {
 
-constexpr int kNewAssetScale = 8;
-constexpr std::size_t kMaxSymbolLength = 16;
 constexpr std::uint64_t kSmokeTestSource = 998'999;
 
 Status UnlessExists(const Status& status) {
@@ -81,35 +81,25 @@ Status SetMarketStatus(OperatorSession& session, const std::string& symbol, cons
                             RestParameters().Add("symbol", symbol).Add("status", status));
 }
 
-}  // namespace
-
-Status CheckTerms(const MarketTerms& terms) {
+Status TradeOneUnit(OperatorSession& session, const MarketTerms& terms) {
   const std::string symbol = terms.Symbol();
-  if (terms.base.empty() || terms.quote.empty() || terms.base == terms.quote ||
-      symbol.size() > kMaxSymbolLength ||
-      symbol.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789") != std::string::npos) {
-    return {
-        StatusCode::kInvalidArgument,
-        "name two different assets in capitals and digits, with at most 16 characters together"};
+  const KeysFile& keys = session.keys();
+  LOCKSTEP_RETURN_IF_ERROR(SetMarketStatus(session, symbol, "TRADING"));
+  for (const Credentials& trader : {keys.maker, keys.taker}) {
+    // An interrupted run may have left an order. If there is none, this request is rejected.
+    [[maybe_unused]] const auto cancelled = session.Send(
+        trader, RestMethod::kDelete, "/api/v3/openOrders", RestParameters().Add("symbol", symbol));
   }
-  std::int64_t notional = 0;
-  if (ParseDecimal(terms.min_notional, kNewAssetScale, notional) != DecimalError::kNone ||
-      notional < 0 || notional > std::int64_t{1'000'000'000} * 100'000'000) {
-    return {StatusCode::kInvalidArgument, "--min-notional must be an amount from 0 to 1000000000"};
-  }
-  const auto parse_fee = [](const std::string& text, std::int64_t& ppm) {
-    return ParseDecimal(text, 6, ppm) == DecimalError::kNone && ppm > -1'000'000 && ppm < 1'000'000;
-  };
-  std::int64_t maker_ppm = 0;
-  std::int64_t taker_ppm = 0;
-  if (!parse_fee(terms.maker_fee, maker_ppm) || !parse_fee(terms.taker_fee, taker_ppm) ||
-      maker_ppm + taker_ppm < 0) {
-    return {StatusCode::kInvalidArgument,
-            "a fee must be a fraction with up to 6 decimals, such as 0.001, and a rebate must not "
-            "exceed the other side's fee"};
-  }
-  return Status::Ok();
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/deposit", keys.maker, terms.base));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/deposit", keys.taker, terms.quote));
+  LOCKSTEP_RETURN_IF_ERROR(PlaceUnitOrder(session, keys.maker, symbol, "SELL", "NEW"));
+  LOCKSTEP_RETURN_IF_ERROR(PlaceUnitOrder(session, keys.taker, symbol, "BUY", "FILLED"));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/withdrawal", keys.maker, terms.quote));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/withdrawal", keys.taker, terms.base));
+  return SetMarketStatus(session, symbol, "HALT");
 }
+
+}  // namespace
 
 Status OpenMarket(OperatorSession& session, const MarketTerms& terms) {
   for (const std::string& asset : {terms.base, terms.quote}) {
@@ -131,22 +121,48 @@ Status OpenMarket(OperatorSession& session, const MarketTerms& terms) {
 
 Status RunSmokeTest(OperatorSession& session) {
   const MarketTerms terms{.base = "ZTESTA", .quote = "ZTESTB"};
-  const std::string symbol = terms.Symbol();
-  const KeysFile& keys = session.keys();
   LOCKSTEP_RETURN_IF_ERROR(UnlessExists(OpenMarket(session, terms)));
-  LOCKSTEP_RETURN_IF_ERROR(SetMarketStatus(session, symbol, "TRADING"));
-  for (const Credentials& trader : {keys.maker, keys.taker}) {
-    // An interrupted run may have left an order. If there is none, this request is rejected.
-    [[maybe_unused]] const auto cancelled = session.Send(
-        trader, RestMethod::kDelete, "/api/v3/openOrders", RestParameters().Add("symbol", symbol));
+  LOCKSTEP_RETURN_IF_ERROR(TradeOneUnit(session, terms));
+  fmt::print("The trade settled at {}\n", session.leader());
+  return Status::Ok();
+}
+
+Status RunSmokeTests(const Layout& applied, const std::string& directory, int wait_s) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto live, LiveExchange::Open(directory, wait_s));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto state, live.Survey(applied, applied));
+  Layout layout = applied;
+  layout.markets.clear();
+  for (const PlannedCluster& cluster : layout.clusters) {
+    layout.markets.push_back(
+        {.terms = {.base = fmt::format("ZTEST{}", layout.markets.size() + 1), .quote = "ZTESTB"},
+         .cluster = cluster.name});
   }
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/deposit", keys.maker, terms.base));
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/deposit", keys.taker, terms.quote));
-  LOCKSTEP_RETURN_IF_ERROR(PlaceUnitOrder(session, keys.maker, symbol, "SELL", "NEW"));
-  LOCKSTEP_RETURN_IF_ERROR(PlaceUnitOrder(session, keys.taker, symbol, "BUY", "FILLED"));
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/withdrawal", keys.maker, terms.quote));
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/withdrawal", keys.taker, terms.base));
-  return SetMarketStatus(session, symbol, "HALT");
+  for (const AdminWords& words : MarketCommands(layout, layout, {}, state)) {
+    LOCKSTEP_RETURN_IF_ERROR(live.Administer(layout, words));
+  }
+  const auto urls = [](const std::vector<PlannedHost>& hosts, int port) {
+    std::vector<std::string> list(hosts.size());
+    std::ranges::transform(hosts, list.begin(),
+                           [port](const PlannedHost& host) { return host.Url("https", port); });
+    return list;
+  };
+  const std::vector<std::string> edges = urls(layout.HostsWith(&PlannedHost::runs_edge), kEdgePort);
+  for (const PlannedMarket& market : layout.markets) {
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        auto session, OperatorSession::Open(directory, wait_s,
+                                            urls(layout.MembersOf(market.cluster), kRestPort)));
+    session.TradeThrough(edges);
+    // A new symbol takes a moment to reach the edge.
+    LOCKSTEP_RETURN_IF_ERROR(live.Await([&] {
+      const auto known = session.Send(session.keys().maker, RestMethod::kGet, "/api/v3/openOrders",
+                                      RestParameters().Add("symbol", market.Symbol()));
+      return known ? Status::Ok() : known.error();
+    }));
+    LOCKSTEP_RETURN_IF_ERROR(TradeOneUnit(session, market.terms));
+    fmt::print("The trade settled on cluster {}, through {}\n", market.cluster,
+               edges.empty() ? session.leader() : edges.front());
+  }
+  return Status::Ok();
 }
 
 }  // namespace lockstep::setup

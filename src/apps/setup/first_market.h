@@ -4,28 +4,14 @@
 // Threads: the main thread.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "apps/setup/operator_session.h"
 #include "base/status.h"
+#include "layout/layout.h"
+#include "layout/market_terms.h"
 
 namespace lockstep::setup {
-
-struct MarketTerms {
-  std::string base;
-  std::string quote;
-  std::uint64_t price_scale = 0;
-  std::uint64_t quantity_scale = 0;
-  std::string min_notional = "0";
-  std::string maker_fee = "0";
-  std::string taker_fee = "0";
-
-  [[nodiscard]] std::string Symbol() const { return base + quote; }
-};
-
-// Assets cannot be removed, so call this before OpenMarket creates any. kInvalidArgument.
-[[nodiscard]] Status CheckTerms(const MarketTerms& terms);
 
 // Creates the missing assets with 8 decimals, then the symbol. kAlreadyExists: the symbol exists,
 // and keeps its terms.
@@ -34,5 +20,7 @@ struct MarketTerms {
 // Makes one trade between the operator's two test accounts, in a market of two worthless assets.
 // Then withdraws both assets and halts that market.
 [[nodiscard]] Status RunSmokeTest(OperatorSession& session);
+// The same on each cluster of an exchange with Coordinators, through an edge if it has one.
+[[nodiscard]] Status RunSmokeTests(const Layout& applied, const std::string& directory, int wait_s);
 
 }  // namespace lockstep::setup

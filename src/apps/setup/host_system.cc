@@ -11,6 +11,7 @@
 
 #include <cerrno>
 #include <cstdio>
+#include <expected>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -43,6 +44,22 @@ Status RunProgram(std::vector<std::string> command) {
     return {StatusCode::kIoError, fmt::format("`{}` failed", fmt::join(command, " "))};
   }
   return Status::Ok();
+}
+
+Result<std::string> RunShell(const std::string& script) {
+  // NOLINTNEXTLINE(cert-env33-c): callers quote each word, and the operator's --ssh is a command
+  std::FILE* const child = popen(("exec </dev/null 2>&1; " + script).c_str(), "re");
+  if (child == nullptr) {
+    return std::unexpected(IoError("sh", "exec", errno));
+  }
+  std::string output;
+  for (int letter = std::fgetc(child); letter != EOF; letter = std::fgetc(child)) {
+    output += static_cast<char>(letter);
+  }
+  if (pclose(child) != 0) {
+    return Error(StatusCode::kIoError, std::string(Trimmed(output, " \r\n")));
+  }
+  return output;
 }
 
 Status SetAccess(const std::string& path, const char* owner, unsigned mode) {

@@ -1,4 +1,4 @@
-// What an installer does to its host as root: it runs programs, and writes files for other users.
+// Runs programs, and as root writes files for other users.
 //
 // Errors: kIoError names the command or the path.
 // Threads: the main thread.
@@ -15,6 +15,9 @@ namespace lockstep::setup {
 // Runs a program from the PATH without a shell, and waits for it. The program shares this process's
 // output. Any exit code but 0 is an error.
 [[nodiscard]] Status RunProgram(std::vector<std::string> command);
+
+// Runs a script in `sh`. Returns what it printed on both outputs, also as the message of an error.
+[[nodiscard]] Result<std::string> RunShell(const std::string& script);
 
 // Replaces the file atomically, and creates missing parent directories. Other users never see the
 // bytes unless `mode` allows it.

@@ -17,12 +17,12 @@
 #include <system_error>
 #include <utility>
 
-#include "apps/setup/cluster_plan.h"
-#include "apps/setup/host_bundle.h"
 #include "apps/setup/host_system.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "base/strings.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
 #include "sequencer/members/node_status.h"

@@ -6,8 +6,8 @@
 
 #include <string>
 
-#include "apps/setup/host_bundle.h"
 #include "base/status.h"
+#include "layout/host_bundle.h"
 #include "node/config/exchange_config.h"
 
 namespace lockstep::setup {

@@ -24,20 +24,24 @@
 
 namespace lockstep::setup {
 
-Result<OperatorSession> OperatorSession::Open(const std::string& directory, int wait_s) {
+Result<OperatorSession> OperatorSession::Open(const std::string& directory, int wait_s,
+                                              std::vector<std::string> members) {
   const auto keys = ReadKeysFile(directory + "/keys.json");
   if (!keys) {
     return Error(StatusCode::kInvalidArgument, keys.error().message());
   }
-  const auto members = ParseAddressList(ReadTextFile(directory + "/members.txt").value_or(""));
-  if (!members) {
-    return Error(StatusCode::kInvalidArgument,
-                 directory + "/members.txt: " + members.error().message());
+  if (members.empty()) {
+    const auto listed = ParseAddressList(ReadTextFile(directory + "/members.txt").value_or(""));
+    if (!listed) {
+      return Error(StatusCode::kInvalidArgument,
+                   directory + "/members.txt: " + listed.error().message());
+    }
+    members = *listed;
   }
   LOCKSTEP_RETURN_IF_ERROR(TrustOnly(directory + "/ca.pem"));
   OperatorSession session;
   session.keys_ = *keys;
-  session.members_ = *members;
+  session.members_ = std::move(members);
   const SystemClock clock;
   const std::int64_t end_ns = clock.MonotonicNs() + wait_s * kNsPerSecond;
   for (bool is_first = true;; is_first = false) {
@@ -85,10 +89,11 @@ std::string OperatorSession::FindLeader() {
 
 Result<std::string> OperatorSession::Send(const Credentials& key, RestMethod method,
                                           std::string_view path, const RestParameters& parameters) {
-  OperatorClient client(leader_, key);
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto response,
-                            client.SendToLeader(members_, method, path, parameters));
-  leader_ = client.address();
+  const bool uses_edge = !edges_.empty() && key.api_key != keys_.admin.api_key;
+  OperatorClient client(uses_edge ? edges_.front() : leader_, key);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, client.SendToLeader(uses_edge ? edges_ : members_,
+                                                                     method, path, parameters));
+  leader_ = uses_edge ? leader_ : client.address();
   if (response.status != kHttpOk) {
     return Error(response.body.contains("\"code\":-9003") ? StatusCode::kAlreadyExists
                                                           : StatusCode::kUnavailable,

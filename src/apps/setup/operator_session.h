@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/status.h"
@@ -14,9 +15,11 @@ namespace lockstep::setup {
 
 class OperatorSession {
  public:
-  // Waits up to `wait_s` for a leader that knows the operator's key.
+  // Waits up to `wait_s` for a leader that knows the operator's key. Without `members`, the
+  // cluster is that of members.txt.
   // kInvalidArgument: a file is missing or malformed; kUnavailable has the state of each member.
-  [[nodiscard]] static Result<OperatorSession> Open(const std::string& directory, int wait_s);
+  [[nodiscard]] static Result<OperatorSession> Open(const std::string& directory, int wait_s,
+                                                    std::vector<std::string> members = {});
 
   // Returns the response's body. Resends the same bytes to other members during a failover.
   // kAlreadyExists: the asset or symbol exists; kUnavailable: another rejection, or no response.
@@ -25,6 +28,9 @@ class OperatorSession {
   // Like Send with the ADMIN key, for an action whose response is not needed.
   [[nodiscard]] Status Administer(RestMethod method, std::string_view path,
                                   const RestParameters& parameters);
+
+  // From now on, requests with any key but the operator's go to these edges.
+  void TradeThrough(std::vector<std::string> edges) { edges_ = std::move(edges); }
 
   [[nodiscard]] const KeysFile& keys() const { return keys_; }
   [[nodiscard]] const std::string& leader() const { return leader_; }
@@ -35,6 +41,7 @@ class OperatorSession {
 
   KeysFile keys_;
   std::vector<std::string> members_;
+  std::vector<std::string> edges_;
   std::string leader_;
 };
 

@@ -5,48 +5,86 @@
 #include <CLI/CLI.hpp>
 #include <cstdio>
 #include <memory>
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "apps/common/command_error.h"
 #include "apps/common/password_prompt.h"
 #include "apps/setup/bundle_installer.h"
 #include "apps/setup/bundle_writer.h"
-#include "apps/setup/cluster_authority.h"
-#include "apps/setup/cluster_plan.h"
 #include "apps/setup/first_market.h"
 #include "apps/setup/operator_session.h"
+#include "apps/setup/rollout.h"
+#include "base/os/shell_command.h"
 #include "base/status.h"
+#include "layout/bundle_maker.h"
+#include "layout/cluster_authority.h"
+#include "layout/exchange_directory.h"
+#include "layout/layout.h"
+#include "layout/layout_file.h"
 #include "net/web/trusted_proxies.h"
 
 namespace lockstep::setup {
 namespace {
 
 struct SetupArguments {
-  InitOptions init;  // all commands on the operator's machine share its directory
+  InitOptions init;
+  std::string operator_name;
   InstallOptions install;
   MarketTerms market;
-  int wait_s = 120;
+  // All commands on the operator's machine share its file, directory and wait.
+  RolloutOptions rollout{.file = {}, .directory = "cluster", .wait_s = 120};
 };
 
 Status InitCommand(const SetupArguments& arguments) {
-  const std::string& directory = arguments.init.directory;
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto plan, PlanCluster(arguments.init));
+  const std::string& file = arguments.rollout.file;
+  const std::string& directory = arguments.rollout.directory;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto layout,
+                            file.empty() ? LayoutOfOneCluster(arguments.init) : ReadLayout(file));
   LOCKSTEP_RETURN_IF_ERROR(CheckUnused(directory));
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto password, ReadNewPassword());
-  LOCKSTEP_RETURN_IF_ERROR(WriteClusterDirectory(plan, password));
+  NewExchange exchange{.directory = directory,
+                       .operator_name = arguments.operator_name,
+                       .password = {},
+                       .layout_text = {}};
+  if (!file.empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange.layout_text, ReadTextFile(file));
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(exchange.password, ReadNewPassword());
+  LOCKSTEP_RETURN_IF_ERROR(WriteExchangeDirectory(layout, exchange));
   fmt::print("Copy the package and each bundle to its host. As root, install the package, then:\n");
-  for (const PlannedHost& host : plan.hosts) {
-    fmt::print("\n  {0}/{1}: {2} and the Auth service\n    lockstep cluster install {1}\n",
-               directory, host.name, host.Role());
+  for (const PlannedHost& host : layout.hosts) {
+    fmt::print("\n  {0}/{1}: {2}{3}\n    lockstep cluster install {1}\n", directory, host.name,
+               BundleRoleOf(layout, host), host.runs_auth ? " and the Auth service" : "");
+  }
+  if (!file.empty()) {
+    fmt::print("\nThen open the markets here:\n    lockstep cluster apply {}{}\n", ShellWord(file),
+               SameOption("--directory"));
   }
   fmt::print("\nThe directory {} holds all secrets of the cluster. Keep it safe.\n", directory);
   return Status::Ok();
 }
 
+Status DescribeCommand(const SetupArguments& arguments) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto applied, ReadAppliedLayout(arguments.rollout.directory));
+  fmt::print("{}", applied.text);
+  return Status::Ok();
+}
+
+Status PlanCommand(const SetupArguments& arguments) { return ShowChange(arguments.rollout); }
+Status ApplyCommand(const SetupArguments& arguments) { return ApplyChange(arguments.rollout); }
+
+// Empty for a cluster without Coordinators, whose directory may have only the files for daily work.
+std::optional<Layout> LayoutWithMap(const SetupArguments& arguments) {
+  auto layout = ReadLayout(arguments.rollout.directory + "/" + kAppliedLayout);
+  return layout && layout->HasCoordinators() ? std::optional(std::move(*layout)) : std::nullopt;
+}
+
 Status InstallCommand(const SetupArguments& arguments) { return InstallBundle(arguments.install); }
 
 Status RenewCommand(const SetupArguments& arguments) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto paths, RenewBundles(arguments.init.directory));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto paths, RenewBundles(arguments.rollout.directory));
   for (const std::string& path : paths) {
     fmt::print("{} is valid for {} days\n", path, kHostCertificateDays);
   }
@@ -56,8 +94,12 @@ Status RenewCommand(const SetupArguments& arguments) {
 
 Status OpenMarketCommand(const SetupArguments& arguments) {
   LOCKSTEP_RETURN_IF_ERROR(CheckTerms(arguments.market));
-  LOCKSTEP_ASSIGN_OR_RETURN(auto session,
-                            OperatorSession::Open(arguments.init.directory, arguments.wait_s));
+  if (LayoutWithMap(arguments)) {
+    return {StatusCode::kInvalidArgument,
+            "this exchange has Coordinators: add the market to its layout, and apply that"};
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto session, OperatorSession::Open(arguments.rollout.directory, arguments.rollout.wait_s));
   const Status opened = OpenMarket(session, arguments.market);
   if (opened.code() == StatusCode::kAlreadyExists) {
     fmt::print("{} already exists, and keeps its terms.\n", arguments.market.Symbol());
@@ -69,24 +111,20 @@ Status OpenMarketCommand(const SetupArguments& arguments) {
 }
 
 Status SmokeTestCommand(const SetupArguments& arguments) {
-  LOCKSTEP_ASSIGN_OR_RETURN(auto session,
-                            OperatorSession::Open(arguments.init.directory, arguments.wait_s));
-  LOCKSTEP_RETURN_IF_ERROR(RunSmokeTest(session));
-  fmt::print("The trade settled at {}\n", session.leader());
-  return Status::Ok();
+  if (const auto layout = LayoutWithMap(arguments)) {
+    return RunSmokeTests(*layout, arguments.rollout.directory, arguments.rollout.wait_s);
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto session, OperatorSession::Open(arguments.rollout.directory, arguments.rollout.wait_s));
+  return RunSmokeTest(session);
 }
 
-void AddInitOptions(CLI::App& command, InitOptions& options) {
+void AddOneClusterOptions(CLI::App& command, InitOptions& options) {
   command
       .add_option("hosts", options.hosts,
                   "3 or 5 names or addresses, as clients reach them; with HOST=PRIVATE, the "
                   "members reach each other at PRIVATE")
-      ->delimiter(',')
-      ->required();
-  command
-      .add_option("--operator", options.operator_name,
-                  "The first operator's login name; the password is read from standard input")
-      ->required();
+      ->delimiter(',');
   command.add_option("--standby", options.standby, "A host at another site that follows the log");
   command.add_option("--offsite-store", options.offsite_store,
                      "The continuous backup's store; payments wait for it or for the standby");
@@ -110,6 +148,22 @@ void AddInitOptions(CLI::App& command, InitOptions& options) {
                    "Close registration; only operators can create users");
 }
 
+void AddInitOptions(CLI::App& command, SetupArguments& arguments) {
+  AddOneClusterOptions(command, arguments.init);
+  const std::vector<CLI::Option*> of_one_cluster =
+      command.get_options([&](CLI::Option* option) { return option != command.get_help_ptr(); });
+  CLI::Option* const file =
+      command.add_option("--file", arguments.rollout.file,
+                         "A layout file, which replaces the hosts and the options above");
+  for (CLI::Option* const option : of_one_cluster) {
+    file->excludes(option);
+  }
+  command
+      .add_option("--operator", arguments.operator_name,
+                  "The first operator's login name; the password is read from standard input")
+      ->required();
+}
+
 void AddInstallOptions(CLI::App& command, InstallOptions& options) {
   command.add_option("bundle", options.bundle, "This host's directory from `cluster init`")
       ->required();
@@ -117,6 +171,10 @@ void AddInstallOptions(CLI::App& command, InstallOptions& options) {
                    "Accept a bundle whose address is on no interface of this host");
   command.add_flag("--no-start", options.skips_start,
                    "Start only tunnel and firewall, so that a backup can be restored first");
+  command.add_flag("--update", options.is_update,
+                   "Also load the tunnel's keys and stop dropped services, as `apply` does");
+  command.add_option("--restart", options.restarts, "Restart these units")->delimiter(',');
+  command.add_flag("--check", options.only_checks, "Only check that the bundle fits this host");
 }
 
 void AddMarketOptions(CLI::App& command, MarketTerms& terms) {
@@ -157,7 +215,7 @@ void AddSetupCommands(CLI::App& cluster, int& exit_code) {
         });
   };
   CLI::App* const init =
-      add("init", "Create a bundle for each host of a new cluster", setup::InitCommand);
+      add("init", "Create a bundle for each host of a new exchange", setup::InitCommand);
   CLI::App* const install =
       add("install", "Install a bundle on this host, and start its node", setup::InstallCommand);
   CLI::App* const market =
@@ -166,17 +224,30 @@ void AddSetupCommands(CLI::App& cluster, int& exit_code) {
       add("smoke-test", "Make one trade with worthless test assets", setup::SmokeTestCommand);
   CLI::App* const renew =
       add("renew", "Renew the certificates in the bundles", setup::RenewCommand);
-  setup::AddInitOptions(*init, arguments->init);
+  CLI::App* const plan =
+      add("plan", "Show the steps that lead to a layout file", setup::PlanCommand);
+  CLI::App* const apply =
+      add("apply", "Take those steps while the exchange trades", setup::ApplyCommand);
+  CLI::App* const describe =
+      add("describe", "Print the layout of the operator's directory", setup::DescribeCommand);
+  for (CLI::App* command : {plan, apply}) {
+    command->add_option("file", arguments->rollout.file, "The layout file")->required();
+  }
+  apply->add_option("--ssh", arguments->rollout.ssh, "The command that reaches root@HOST")
+      ->capture_default_str();
+  apply->add_flag("--behind-nat", arguments->rollout.is_behind_nat,
+                  "Accept new hosts that do not have their address on an interface");
+  setup::AddInitOptions(*init, *arguments);
   setup::AddInstallOptions(*install, arguments->install);
   setup::AddMarketOptions(*market, arguments->market);
-  for (CLI::App* command : {init, market, smoke, renew}) {
+  for (CLI::App* command : {init, market, smoke, renew, plan, apply, describe}) {
     command
-        ->add_option("--directory", arguments->init.directory,
+        ->add_option("--directory", arguments->rollout.directory,
                      "The operator's directory, with the cluster's bundles and keys")
         ->capture_default_str();
   }
-  for (CLI::App* command : {market, smoke}) {
-    command->add_option("--wait", arguments->wait_s, "Seconds to wait for the cluster")
+  for (CLI::App* command : {market, smoke, plan, apply}) {
+    command->add_option("--wait", arguments->rollout.wait_s, "Seconds to wait for the cluster")
         ->check(CLI::Range(0, 86'400))
         ->capture_default_str();
   }

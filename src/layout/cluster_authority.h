@@ -26,6 +26,10 @@ struct PemPair {
                                                const std::string& common_name,
                                                const std::vector<std::string>& hosts);
 
+// Whether the certificate is valid for all these DNS names and IP addresses.
+[[nodiscard]] bool CoversHosts(const std::string& certificate,
+                               const std::vector<std::string>& hosts);
+
 // Returns a certificate for the same key and hosts, valid from now. kInvalidArgument: the authority
 // did not sign `certificate`.
 [[nodiscard]] Result<std::string> RenewCertificate(const std::string& authority_key,

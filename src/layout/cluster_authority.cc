@@ -1,10 +1,11 @@
-#include "apps/setup/cluster_authority.h"
+#include "layout/cluster_authority.h"
 
 #include <openssl/evp.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -12,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "apps/setup/cluster_plan.h"
 #include "base/status.h"
 #include "base/strings.h"
+#include "layout/layout.h"
 
 namespace lockstep::setup {
 namespace {
@@ -131,6 +132,15 @@ Result<PemPair> IssueCertificate(const PemPair& authority, const std::string& co
                      {NID_authority_key_identifier, "keyid"},
                      {NID_subject_alt_name, JoinWithCommas(names)}},
                     kHostCertificateDays, issuer.get(), issuer_key.get());
+}
+
+bool CoversHosts(const std::string& certificate, const std::vector<std::string>& hosts) {
+  const auto parsed = FromPem(certificate, PEM_read_bio_X509);
+  return parsed && std::ranges::all_of(hosts, [&](const std::string& host) {
+           return 1 == (IsIpAddress(host)
+                            ? X509_check_ip_asc(parsed.get(), host.c_str(), 0)
+                            : X509_check_host(parsed.get(), host.data(), host.size(), 0, nullptr));
+         });
 }
 
 Result<std::string> RenewCertificate(const std::string& authority_key,

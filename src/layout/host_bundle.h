@@ -9,8 +9,10 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/status.h"
+#include "layout/layout.h"
 
 namespace lockstep::setup {
 
@@ -23,54 +25,54 @@ inline constexpr char kInstalledSettings[] = "/etc/lockstep/node.toml";
 inline constexpr char kInstalledFirewall[] = "/etc/lockstep/firewall.nft";
 inline constexpr char kAuthDataDirectory[] = "/var/lib/lockstep-auth";
 
-// Where the host's Auth service has its records. In format 2, every host has kInLog. In format 1,
-// the first host has kInFile, and the others run no service.
+inline constexpr char kBundledFeedSecret[] = "feed.secret";
+inline constexpr char kBundledBackupKey[] = "backup.key";
+inline constexpr char kBundledTunnel[] = "wireguard.conf";
+inline constexpr char kBundledSettings[] = "node.toml";
+
+inline constexpr char kTunnelUnit[] = "wg-quick@lockstep";
+inline constexpr char kNodeUnit[] = "lockstep-node";
+inline constexpr char kAuthUnit[] = "lockstep-auth";
+inline constexpr char kBackupUnit[] = "lockstep-backup";
+
+// Where the host's Auth service has its records. In format 1, the first host has kInFile, and the
+// others run no service.
 enum class BundledAuth : std::uint8_t { kNone, kInFile, kInLog };
 
 struct BundleFile {
-  const char* name;
-  const char* destination;
-  const char* owner = "root";
+  std::string name;
+  std::string destination;
+  std::string owner = "root";
   unsigned mode = 0644;
-  BundledAuth needs = BundledAuth::kNone;  // only in bundles with this value or a later one
+  std::vector<std::string> read_at_start{};  // the units that need a restart when it changes
 };
 
-inline constexpr auto kBundleFiles = std::to_array<BundleFile>({
-    {"node.toml", kInstalledSettings},
-    {"ca.pem", "/etc/lockstep/ca.pem"},
-    {"chain.pem", "/etc/lockstep/chain.pem"},
-    {"key.pem", "/etc/lockstep/key.pem", kNodeUser, 0600},
-    {"feed.secret", "/etc/lockstep/feed.secret", kNodeUser, 0600},
-    {"wireguard.conf", "/etc/wireguard/lockstep.conf", "root", 0600},
-    {"firewall.nft", kInstalledFirewall},
-    {"unit-node.conf", "/etc/systemd/system/lockstep-node.service.d/lockstep.conf"},
-    {"unit-tunnel.conf", "/etc/systemd/system/wg-quick@lockstep.service.d/lockstep.conf"},
-    {"unit-nftables.conf", "/etc/systemd/system/nftables.service.d/lockstep.conf"},
-    {"unit-auth.conf", "/etc/systemd/system/lockstep-auth.service.d/lockstep.conf", "root", 0644,
-     BundledAuth::kInFile},
-    {"key.pem", "/etc/lockstep/auth-key.pem", kAuthUser, 0600, BundledAuth::kInFile},
-    {"feed.secret", "/etc/lockstep/auth-feed.secret", kAuthUser, 0600, BundledAuth::kInFile},
-    {"auth-home.env", "/etc/lockstep/auth-home.env", "root", 0644, BundledAuth::kInLog},
-});
-
 // Files that nobody edits. The manifest has their checksums, which reveal an interrupted copy.
-inline constexpr std::array kChecksummedFiles = {"feed.secret", "auth.db", kBundledFirstRecords};
+inline constexpr std::array<const char*, 4> kChecksummedFiles = {
+    kBundledFeedSecret, "auth.db", kBundledFirstRecords, kBundledBackupKey};
 
 using TextsByName = std::map<std::string, std::string>;
 
 struct HostBundle {
-  std::string cluster_id;  // random; the same in all bundles of a cluster
-  std::string role;        // PlannedHost::Role
+  std::string cluster_id;  // random; the same in all bundles of an exchange
+  std::string role;        // "member 1", "the standby of B" or "a host for services"
   std::string site_address;
   std::string tunnel_network;
   TextsByName files;
-  BundledAuth auth = BundledAuth::kInLog;
+  std::string cluster{};  // the node's; empty: there is none, or the format is 1
+  Generations secrets{};
+  // 1: feed.secret has the old key and then the new one; 2: the reverse; 0: it has one key.
+  std::int64_t feed_stage = 0;
 
-  [[nodiscard]] bool RunsAuth() const { return auth != BundledAuth::kNone; }
-  [[nodiscard]] bool Has(const BundleFile& file) const { return auth >= file.needs; }
+  [[nodiscard]] bool HasNode() const { return files.contains(kBundledSettings); }
+  [[nodiscard]] BundledAuth auth() const;
+  // Where the files go. One file may go to several services.
+  [[nodiscard]] std::vector<BundleFile> Placements() const;
+  // The systemd units that the host runs, in the order of their start.
+  [[nodiscard]] std::vector<std::string> Units() const;
 };
 
-// Creates the directory, whose files only their owner may read. kIoError.
+// Creates the directory unless it exists. Only their owner may read its files. kIoError.
 [[nodiscard]] Status WriteBundle(const HostBundle& bundle, const std::string& directory);
 // kInvalidArgument: the directory is not a complete bundle.
 [[nodiscard]] Result<HostBundle> ReadBundle(const std::string& directory);

@@ -1,0 +1,67 @@
+#include "layout/exchange_directory.h"
+
+#include <filesystem>
+#include <system_error>
+
+#include "auth/crypto/private_file.h"
+#include "base/os/plain_text.h"
+#include "base/os/posix_file.h"
+#include "base/strings.h"
+
+namespace lockstep::setup {
+namespace {
+
+constexpr char kServiceKeysFolder[] = "/service-keys";
+
+}  // namespace
+
+Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
+  const auto certificate = ReadTextFile(directory + "/ca.pem");
+  const auto key = ReadTextFile(directory + "/ca.key");
+  if (!certificate || !key) {
+    return Error(StatusCode::kInvalidArgument, (key ? certificate : key).error().message());
+  }
+  ExchangeDirectory exchange;
+  exchange.authority = {.certificate = *certificate, .key = *key};
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) {
+    const std::string name = entry.path().filename();
+    if (!name.starts_with('.') &&
+        std::filesystem::exists(entry.path() / kBundleManifest, ignored)) {
+      LOCKSTEP_ASSIGN_OR_RETURN(exchange.bundles[name], ReadBundle(entry.path()));
+    }
+  }
+  if (exchange.bundles.empty()) {
+    return Error(StatusCode::kInvalidArgument, directory + " has no bundles");
+  }
+  exchange.id = exchange.bundles.begin()->second.cluster_id;
+  for (const auto& [host, bundle] : exchange.bundles) {
+    for (const char* name : {kBundledMasterKey, kBundledFirstRecords, kBundledBackupKey}) {
+      const auto file = bundle.files.find(name);
+      if (bundle.cluster_id != exchange.id ||
+          (file != bundle.files.end() &&
+           exchange.shared.insert(*file).first->second != file->second)) {
+        return Error(
+            StatusCode::kInvalidArgument,
+            directory + "/" + host + " belongs to another exchange, or has another " + name);
+      }
+    }
+  }
+  for (const auto& entry :
+       std::filesystem::directory_iterator(directory + kServiceKeysFolder, ignored)) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(entry.path()));
+    exchange.service_keys[entry.path().filename()] = ParseFields(text);
+  }
+  return exchange;
+}
+
+Status SaveServiceKey(const std::string& directory, const std::string& name,
+                      const TextsByName& key) {
+  const std::string folder = directory + kServiceKeysFolder;
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(folder));
+  std::error_code ignored;  // the directory around it is private too
+  std::filesystem::permissions(folder, std::filesystem::perms::owner_all, ignored);
+  return WritePrivateFile(folder + "/" + name, AsBytes(FieldsText(key)));
+}
+
+}  // namespace lockstep::setup
