@@ -77,6 +77,9 @@ TEST(Continuity, ANodeNoticesTheLossOfTheNewestChangeThatItGot) {
   EXPECT_EQ(RunSeed(8412).violation, "");
 }
 
+// A Coordinator at the old site raises the epoch after another has listed a symbol at the new site.
+TEST(Continuity, AListingOutlastsALaterMapOfTheOldSite) { EXPECT_EQ(RunSeed(9841).violation, ""); }
+
 TEST(Continuity, ASeedRepeatsItsRun) {
   const RunReport first = RunSeed(3);
   EXPECT_NE(RunSeed(4).duration_ns, first.duration_ns);

@@ -175,7 +175,12 @@ Status MapKeeper::Restore(const PartitionMap& known, bool may_be_fork) {
   while (known.epoch >= stored_.map.epoch && known != stored_.map &&
          HasGuard(ContinuityGuard::kAdoptNewerMap)) {
     PartitionMap restored = known;
-    if (may_be_fork || known.epoch == stored_.map.epoch) {
+    // A Coordinator at the old site may jump at any time, beyond a listing that it never saw.
+    const bool lacks_own_listing =
+        std::ranges::any_of(stored_.map.symbols, [&](const PlacedSymbol& one) {
+          return own_listings_.contains(one.symbol) && known.FindSymbol(one.symbol) == nullptr;
+        });
+    if (may_be_fork || lacks_own_listing || known.epoch == stored_.map.epoch) {
       // The stored map has the operators' latest changes.
       restored = stored_.map;
       MergeFork(restored, known);
@@ -262,6 +267,11 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
       if (jumps) {
         is_jump_due_ = false;
       }
+      for (const PlacedSymbol& symbol : changed.symbols) {
+        if (stored_.map.FindSymbol(symbol.symbol) == nullptr) {
+          own_listings_.insert(symbol.symbol);
+        }
+      }
       Publish(changed);
       return changed.epoch;
     }
@@ -280,6 +290,7 @@ void MapKeeper::Publish(const PartitionMap& map) {
   may_have_forked_ = true;
   NoteRemovals(published_.symbols, map.symbols, &PlacedSymbol::symbol, removed_symbols_);
   NoteRemovals(published_.clusters, map.clusters, &PartitionCluster::name, removed_clusters_);
+  std::erase_if(own_listings_, [&](const auto& name) { return map.FindSymbol(name) == nullptr; });
   published_ = map;
   loop_.Post([this, map] {
     map_ = map;

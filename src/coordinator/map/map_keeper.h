@@ -109,6 +109,7 @@ class MapKeeper {
   std::uint64_t first_epoch_ = 0;
   std::set<std::string> removed_symbols_;  // since that epoch
   std::set<std::string> removed_clusters_;
+  std::set<std::string> own_listings_;     // the symbols of published_ that this process has listed
   std::optional<std::uint64_t> timeline_;  // of the store
   Stored stored_;
   StorePoint point_;  // of the store, when it had the map of point_epoch_
