@@ -35,7 +35,7 @@ def fail_over(directory):
         settings = directory / f"node{member}.toml"
         settings.write_text(f'[exchange]\nlisten = "{address}:8080"\nsbe = "{address}:9001"\ndata = "{directory}/{member}"\nkeys = "{directory}/keys"\n'
                             f"[cluster]\nmember = {member}\n{members}")
-        nodes[address] = Process(directory / f"node{member}.log", LOCKSTEP, "node", "--config", settings)
+        nodes[address] = Process(directory / f"node{member}.log", LOCKSTEP, "node", "--dev", "--config", settings)
 
     def logs():
         return [node.tail() for node in nodes.values()]
@@ -55,8 +55,15 @@ def fail_over(directory):
         # Java keeps an address for 2 s.
         time.sleep(2.5)
         nodes.pop(leader()).kill()
-        leader()
+        second = leader()
         assert b"member" in silent_server.recv(512), "the nodes have asked"
+
+        # A leader that steps down restarts its process, and the last follower needs it for a majority.
+        wait_until(lambda: all(map(is_settled, nodes)), logs)
+        subprocess.run([LOCKSTEP, "cluster", "--node", f"{second}:8080", "--keys", directory / "keys/dev-keys.json", "step-down"], check=True, timeout=60,
+                       env=os.environ | {"LOCKSTEP_KNOWN_NAMES": " ".join(f"member{member}.test={address}" for member, address in enumerate(names.split()[::2]))})
+        wait_until(lambda: nodes[second].log.read_text().count("ready http=") == 2, logs)
+        leader()
 
 
 if __name__ == "__main__":

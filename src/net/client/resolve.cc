@@ -1,21 +1,30 @@
 #include "net/client/resolve.h"
 
 #include <netdb.h>
+#include <netinet/in.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
 #include <chrono>
 #include <condition_variable>
+#include <cstdint>
+#include <cstdlib>
 #include <cstring>
+#include <expected>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "base/os/numeric_host.h"
+#include "base/status.h"
+#include "base/strings.h"
+#include "net/address.h"
 
 namespace lockstep {
 namespace {
@@ -67,19 +76,33 @@ Resolved AskSystem(const Address& address) {
                                                  "' is unknown: " + gai_strerror(failed));
 }
 
+std::vector<SocketAddress> WithPort(std::vector<SocketAddress> addresses, std::uint16_t port) {
+  for (SocketAddress& address : addresses) {
+    (address.family() == AF_INET ? reinterpret_cast<sockaddr_in&>(address.storage).sin_port
+                                 : reinterpret_cast<sockaddr_in6&>(address.storage).sin6_port) =
+        htons(port);
+  }
+  return addresses;
+}
+
 class KnownNames {
  public:
+  static KnownNames& OfProcess() {
+    static KnownNames& known = *new KnownNames();  // a lookup may outlast main
+    return known;
+  }
+
   Resolved Find(const Address& address) {
     // A healthy name server responds within this time, so a moved server is found at once.
     constexpr std::chrono::milliseconds kPatience{50};
     std::unique_lock lock(mutex_);
-    const auto known = names_.find(address.HostAndPort());
+    const auto known = names_.find(address.host);
     if (known == names_.end()) {
       lock.unlock();
       Resolved found = AskSystem(address);
       if (found) {
         lock.lock();
-        names_.try_emplace(address.HostAndPort(), Name{.last = found});
+        names_.try_emplace(address.host, Name{.last = *found});
       }
       return found;
     }
@@ -88,20 +111,47 @@ class KnownNames {
       std::thread([this, address, &name] { Refresh(address, name); }).detach();
       refreshed_.wait_for(lock, kPatience, [&name] { return !name.is_asked; });
     }
-    return name.last;
+    return name.gone.ok() ? Resolved(WithPort(name.last, address.port))
+                          : std::unexpected(name.gone);
+  }
+
+  std::string Text() {
+    const std::scoped_lock lock(mutex_);
+    std::string text;
+    for (const auto& [host, name] : names_) {
+      for (const SocketAddress& address : name.last) {
+        text += host + "=" + NumericHostOf(address.data()) + " ";
+      }
+    }
+    return text;
   }
 
  private:
   struct Name {
-    Resolved last;  // an error: a name server has said that the name is gone
+    std::vector<SocketAddress> last;
+    Status gone{};  // an error: a name server has since said that the name is unknown
     bool is_asked = false;
   };
+
+  KnownNames() {
+    const char* const inherited = std::getenv(kKnownNamesVariable);
+    for (const std::string_view entry : SplitAt(inherited == nullptr ? "" : inherited, ' ')) {
+      const std::size_t equals = entry.find('=');
+      const std::string numeric(equals == std::string_view::npos ? "" : entry.substr(equals + 1));
+      if (const auto found = IsNumericHost(numeric) ? AskSystem({.host = numeric}) : Resolved();
+          found && !found->empty()) {
+        names_[std::string(entry.substr(0, equals))].last.push_back(found->front());
+      }
+    }
+  }
 
   void Refresh(const Address& address, Name& name) {
     Resolved found = AskSystem(address);
     const std::scoped_lock lock(mutex_);
-    if (found || found.error().code() != StatusCode::kUnavailable) {
-      name.last = std::move(found);
+    if (found) {
+      name = {.last = std::move(*found)};
+    } else if (found.error().code() != StatusCode::kUnavailable) {
+      name.gone = found.error();
     }
     name.is_asked = false;
     refreshed_.notify_all();
@@ -109,14 +159,26 @@ class KnownNames {
 
   std::mutex mutex_;
   std::condition_variable refreshed_;
-  std::map<std::string, Name> names_;  // by host and port; only settings name servers, so few
+  std::map<std::string, Name> names_;  // only settings name servers, so there are few
 };
 
 }  // namespace
 
+std::string NumericHostOf(const sockaddr* address) {
+  if (address == nullptr || (address->sa_family != AF_INET && address->sa_family != AF_INET6)) {
+    return {};
+  }
+  std::array<char, NI_MAXHOST> text{};
+  const socklen_t length =
+      address->sa_family == AF_INET ? sizeof(sockaddr_in) : sizeof(sockaddr_in6);
+  getnameinfo(address, length, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
+  return text.data();
+}
+
+std::string KnownNamesText() { return KnownNames::OfProcess().Text(); }
+
 Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
-  static KnownNames& known = *new KnownNames();  // a lookup may outlast main
-  return IsNumericHost(address.host) ? AskSystem(address) : known.Find(address);
+  return IsNumericHost(address.host) ? AskSystem(address) : KnownNames::OfProcess().Find(address);
 }
 
 Result<SocketAddress> Resolve(const Address& address) {
@@ -131,13 +193,7 @@ Result<Address> ResolveForListening(const Address& address) {
     return numeric;
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto found, Resolve(address));
-  std::array<char, NI_MAXHOST> host{};
-  const int code =
-      getnameinfo(found.data(), found.length, host.data(), host.size(), nullptr, 0, NI_NUMERICHOST);
-  if (code != 0) {
-    return Error(StatusCode::kIoError, address.HostAndPort() + ": " + gai_strerror(code));
-  }
-  numeric.host = host.data();
+  numeric.host = NumericHostOf(found.data());
   return numeric;
 }
 

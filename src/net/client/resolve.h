@@ -25,6 +25,15 @@ struct SocketAddress {
   [[nodiscard]] const sockaddr* data() const { return reinterpret_cast<const sockaddr*>(&storage); }
 };
 
+// Returns an empty text for null, and for an address that is neither IPv4 nor IPv6.
+[[nodiscard]] std::string NumericHostOf(const sockaddr* address);
+
+// A process that restarts itself passes KnownNamesText on in this variable, so that it needs no
+// name server. KnownNames.java reads it too.
+inline constexpr char kKnownNamesVariable[] = "LOCKSTEP_KNOWN_NAMES";
+// Each name's last addresses, as "NAME=ADDRESS NAME=ADDRESS ".
+[[nodiscard]] std::string KnownNamesText();
+
 // Returns all of a host's addresses (at least one), IPv4 first, so that "localhost" is 127.0.0.1
 // for servers and clients alike. kInvalidArgument: unknown name. kUnavailable: no name server
 // responds.

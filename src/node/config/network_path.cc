@@ -4,15 +4,14 @@
 #include <linux/ethtool.h>
 #include <linux/sockios.h>
 #include <net/if.h>
-#include <netdb.h>
 #include <netinet/in.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
+#include <cstddef>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -21,7 +20,9 @@
 #include "base/os/posix_file.h"
 #include "net/address.h"
 #include "net/client/resolve.h"
+#include "node/config/exchange_config.h"
 #include "sequencer/aeron/recording/log_guard.h"
+#include "sequencer/members/node_status.h"
 
 namespace lockstep {
 namespace {
@@ -38,18 +39,6 @@ struct RouteToHost {
   bool is_local = false;
   bool uses_wireguard = false;
 };
-
-// Empty for an address that is neither IPv4 nor IPv6.
-std::string NumericHostOf(const sockaddr* address) {
-  if (address == nullptr || (address->sa_family != AF_INET && address->sa_family != AF_INET6)) {
-    return {};
-  }
-  std::array<char, NI_MAXHOST> text{};
-  const socklen_t length =
-      address->sa_family == AF_INET ? sizeof(sockaddr_in) : sizeof(sockaddr_in6);
-  getnameinfo(address, length, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
-  return text.data();
-}
 
 // The name of the network interface that has this address; empty: there is none.
 std::string InterfaceWith(const std::string& host) {

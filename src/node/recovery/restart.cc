@@ -11,10 +11,12 @@
 #include <filesystem>
 #include <fstream>
 #include <string>
+#include <string_view>
 #include <system_error>
 #include <vector>
 
 #include "base/logging.h"
+#include "net/client/resolve.h"
 
 namespace lockstep {
 namespace {
@@ -46,24 +48,45 @@ void CopyMainThreadScheduling() {
   setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, static_cast<id_t>(first)));
 }
 
-}  // namespace
-
-void RestartProcess() {
+std::vector<std::string> OwnArguments() {
   std::ifstream file("/proc/self/cmdline");
   std::vector<std::string> texts;
   for (std::string text; std::getline(file, text, '\0');) {
     texts.push_back(text);
   }
-  std::vector<char*> arguments;
-  arguments.reserve(texts.size() + 1);
-  for (std::string& text : texts) {
-    arguments.push_back(text.data());
+  return texts;
+}
+
+std::vector<std::string> EnvironmentWithKnownNames() {
+  const std::string prefix = std::string(kKnownNamesVariable) + "=";
+  std::vector<std::string> texts = {prefix + KnownNamesText()};
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    if (!std::string_view(*entry).starts_with(prefix)) {
+      texts.emplace_back(*entry);
+    }
   }
-  arguments.push_back(nullptr);
+  return texts;
+}
+
+std::vector<char*> NullTerminated(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  pointers.reserve(texts.size() + 1);
+  for (std::string& text : texts) {
+    pointers.push_back(text.data());
+  }
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+}  // namespace
+
+void RestartProcess() {
+  std::vector<std::string> arguments = OwnArguments();
+  std::vector<std::string> environment = EnvironmentWithKnownNames();
   CopyMainThreadScheduling();
   CloseDescriptorsOnExec();
   std::fflush(nullptr);
-  execv("/proc/self/exe", arguments.data());
+  execve("/proc/self/exe", NullTerminated(arguments).data(), NullTerminated(environment).data());
   LogError("node", "restart failed: {}", std::generic_category().message(errno));
 }
 

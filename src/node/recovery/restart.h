@@ -4,8 +4,8 @@
 
 namespace lockstep {
 
-// Returns only on failure, which is reported on stderr. No thread, lock or socket survives. Any
-// thread may call this.
+// Returns only on failure, which is reported on stderr. No thread, lock or socket survives, but
+// the addresses of known names do. Any thread may call this.
 void RestartProcess();
 
 }  // namespace lockstep

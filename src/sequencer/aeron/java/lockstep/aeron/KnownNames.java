@@ -34,7 +34,7 @@ final class KnownNames implements NameResolverAgent {
     /** Completes when the current lookup has ended, or has taken too long. */
     synchronized CompletableFuture<Void> refresh() {
       if (lookup == null || lookup.isDone()) {
-        final long patienceMs = lookup == null ? FIRST_PATIENCE_MS : PATIENCE_MS;
+        final long patienceMs = lookup == null && address == null ? FIRST_PATIENCE_MS : PATIENCE_MS;
         lookup = CompletableFuture.runAsync(this::lookUp, KnownNames::startThread);
         patience = lookup.copy().completeOnTimeout(null, patienceMs, TimeUnit.MILLISECONDS);
       }
@@ -54,11 +54,28 @@ final class KnownNames implements NameResolverAgent {
 
   /** Looks up all names at once, so that no election is the first to need one. */
   KnownNames(final String[] hosts) {
+    inherit(System.getenv().getOrDefault("LOCKSTEP_KNOWN_NAMES", ""));
     for (final String host : hosts) {
       if (!isNumeric(host)) {
         names.computeIfAbsent(host, Name::new).refresh();
       }
     }
+  }
+
+  /** Takes the addresses that this process knew before it restarted itself: see resolve.h. */
+  private void inherit(final String text) {
+    for (final String entry : text.split(" ")) {
+      final String[] parts = entry.split("=");
+      if (parts.length == 2 && isNumeric(parts[1]) && !names.containsKey(parts[0])) {
+        names.computeIfAbsent(parts[0], Name::new).address = parse(parts[1]);
+      }
+    }
+  }
+
+  private static InetAddress parse(final String numeric) {
+    final Name literal = new Name(numeric);
+    literal.lookUp();
+    return literal.address;
   }
 
   private static boolean isNumeric(final String host) {
@@ -74,9 +91,7 @@ final class KnownNames implements NameResolverAgent {
   @Override
   public InetAddress resolve(final String host, final String parameter, final boolean isRepeat) {
     if (isNumeric(host)) {
-      final Name literal = new Name(host);
-      literal.lookUp();
-      return literal.address;
+      return parse(host);
     }
     final Name name = names.computeIfAbsent(host, Name::new);
     name.refresh().join();
