@@ -12,7 +12,7 @@ ASAN_IN_SOAK=(system_test binance_api_test simulation_test)
 # Prints all other test executables, except the ones that cmake/tests.cmake never builds with a sanitizer.
 asan_in_ci() {
   python3 tools/test_runner/main.py --needs | grep '_test$' |
-    grep -v -x -F "$(printf '%s\n' "${ASAN_IN_SOAK[@]}" failover_test three_nodes_test faults_test sdk_package_test purity_test tools_program_test)"
+    grep -v -x -F "$(printf '%s\n' "${ASAN_IN_SOAK[@]}" failover_test three_nodes_test faults_test sdk_package_test purity_test tools_program_test continuity_test)"
 }
 
 build_and_test() {  # preset executable…
