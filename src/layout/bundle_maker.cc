@@ -3,10 +3,20 @@
 #include <fmt/format.h>
 #include <sodium.h>
 
+#include <cstddef>
+#include <string>
+#include <vector>
+
 #include "auth/crypto/master_key.h"
 #include "backup/store/s3_settings.h"
 #include "base/os/plain_text.h"
+#include "base/status.h"
 #include "base/strings.h"
+#include "layout/bundle_texts.h"
+#include "layout/cluster_authority.h"
+#include "layout/exchange_directory.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
 #include "layout/node_settings.h"
 #include "layout/service_texts.h"
 #include "net/tls/server_certificate.h"
@@ -226,10 +236,9 @@ void BundleMaker::AddServiceFiles(const PlannedHost& host, TextsByName& files) c
   }
   if (host.runs_coordinator) {
     files["unit-coordinator.conf"] = CoordinatorDropIn(layout_, host);
-    files["coordinator-key.env"] = FieldsText(
-        {{"LOCKSTEP_COORDINATOR_API_KEY", KeyField(kCoordinatorKeyName, "LOCKSTEP_API_KEY")},
-         {"LOCKSTEP_COORDINATOR_API_SECRET",
-          KeyField(kCoordinatorKeyName, "LOCKSTEP_API_SECRET")}});
+    const ServiceKey key = KeyNamed(kCoordinatorKeyName);
+    files["coordinator-key.env"] = FieldsText({{"LOCKSTEP_COORDINATOR_API_KEY", key.api_key},
+                                               {"LOCKSTEP_COORDINATOR_API_SECRET", key.secret}});
   }
   if (host.runs_edge) {
     const bool is_public = !layout_.edge_key.path.empty();
@@ -245,12 +254,12 @@ void BundleMaker::AddFeederFiles(const PlannedHost& host, TextsByName& files) co
     std::string feeds;
     for (std::size_t feed = 0; feed < market.feeds.size(); ++feed) {
       if (market.feeds[feed].host == host.name) {
-        const std::string key = FeedKeyName(market, feed);
-        files["feeder-" + key + ".json"] =
-            fmt::format(R"({{"apiKey":"{}","secretKey":"{}"}})", KeyField(key, "LOCKSTEP_API_KEY"),
-                        KeyField(key, "LOCKSTEP_API_SECRET"));
+        const std::string name = FeedKeyName(market, feed);
+        const ServiceKey key = KeyNamed(name);
+        files["feeder-" + name + ".json"] =
+            fmt::format(R"({{"apiKey":"{}","secretKey":"{}"}})", key.api_key, key.secret);
         feeds +=
-            fmt::format(" --feed /etc/lockstep/feeder-{}.json {}", key, market.feeds[feed].source);
+            fmt::format(" --feed /etc/lockstep/feeder-{}.json {}", name, market.feeds[feed].source);
       }
     }
     std::string nodes;
@@ -264,11 +273,10 @@ void BundleMaker::AddFeederFiles(const PlannedHost& host, TextsByName& files) co
   }
 }
 
-std::string BundleMaker::KeyField(const std::string& key, const char* field) const {
-  const auto known = exchange_.service_keys.find(key);
-  return known == exchange_.service_keys.end() || !known->second.contains(field)
-             ? "NEW"
-             : known->second.at(field);
+ServiceKey BundleMaker::KeyNamed(const std::string& name) const {
+  const ServiceKey* const key = exchange_.FindServiceKey(name, layout_.service_keys_generation);
+  return key == nullptr ? ServiceKey{.user = {}, .account = {}, .api_key = "NEW", .secret = "NEW"}
+                        : *key;
 }
 
 }  // namespace lockstep::setup

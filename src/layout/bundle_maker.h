@@ -36,7 +36,7 @@ struct FeedSecret {
 
 class BundleMaker {
  public:
-  // A service key that `exchange` lacks is "NEW" in the bundles.
+  // A service key that is yet to be created is "NEW" in the bundles.
   // kInvalidArgument: a bundle is damaged, or a file of the layout cannot be used.
   [[nodiscard]] static Result<BundleMaker> Open(const Layout& layout,
                                                 const ExchangeDirectory& exchange);
@@ -63,7 +63,7 @@ class BundleMaker {
   void AddNodeFiles(const PlannedHost& host, TextsByName& files) const;
   void AddServiceFiles(const PlannedHost& host, TextsByName& files) const;
   void AddFeederFiles(const PlannedHost& host, TextsByName& files) const;
-  [[nodiscard]] std::string KeyField(const std::string& key, const char* field) const;
+  [[nodiscard]] ServiceKey KeyNamed(const std::string& name) const;
 
   const Layout& layout_;
   ExchangeDirectory exchange_;

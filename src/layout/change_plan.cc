@@ -5,12 +5,21 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <set>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "auth/crypto/master_key.h"
+#include "base/status.h"
 #include "layout/bundle_maker.h"
+#include "layout/change_rules.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
+#include "layout/live_state.h"
+#include "layout/market_plan.h"
 
 namespace lockstep::setup {
 namespace {
@@ -73,6 +82,7 @@ class ChangePlanner {
     UpdateAll();
     Leave(StepKind::kRetire);
     Administer(MarketCommands(layout_, change_.applied, change_.exchange, live_));
+    RevokeOldServiceKeys();
     LOCKSTEP_RETURN_IF_ERROR(RotateCertificates());
     RotateTunnelKeys();
     RotateFeedSecret();
@@ -159,6 +169,18 @@ class ChangePlanner {
   void Administer(std::vector<AdminWords> commands) {
     for (AdminWords& words : commands) {
       steps_.push_back({.words = std::move(words)});
+    }
+  }
+
+  // Every host has the new keys by now.
+  void RevokeOldServiceKeys() {
+    for (const std::string& name : ServiceKeyNames(layout_)) {
+      if (const auto key = change_.exchange.service_keys.find(name);
+          key != change_.exchange.service_keys.end() &&
+          (key->second.has_predecessors ||
+           key->second.generation < layout_.service_keys_generation)) {
+        steps_.push_back({.kind = StepKind::kRevokeKeys, .service_key = name});
+      }
     }
   }
 
@@ -250,6 +272,9 @@ class ChangePlanner {
 std::string ChangeStep::Text() const {
   if (kind == Kind::kAdmin) {
     return fmt::format("lockstep admin {}", fmt::join(words, " "));
+  }
+  if (kind == Kind::kRevokeKeys) {
+    return "revoke the old API key of " + service_key;
   }
   std::vector<std::string> parts;
   const auto add = [&parts](std::string_view verb, const std::vector<std::string>& names) {

@@ -24,6 +24,7 @@ struct ChangeStep {
     kStopNode,  // of a host that is being replaced, and may be dead
     kRetire,    // stops all that is left on such a host
     kAdmin,
+    kRevokeKeys,  // the predecessors of a service key
   };
 
   Kind kind = Kind::kAdmin;
@@ -36,6 +37,7 @@ struct ChangeStep {
   bool interrupts_node = false;  // so the other members must have a majority
   bool awaits_node = false;      // the next step needs it to serve
   AdminWords words{};
+  std::string service_key{};  // its name
 
   [[nodiscard]] std::string Text() const;
 };

@@ -12,8 +12,14 @@
 #include <vector>
 
 #include "base/os/plain_text.h"
+#include "base/status.h"
 #include "layout/bundle_maker.h"
+#include "layout/bundle_texts.h"
+#include "layout/cluster_authority.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
 #include "layout/layout_file.h"
+#include "routing/partition_map.h"
 #include "testing/support/directories.h"
 
 namespace lockstep::setup {
@@ -207,6 +213,23 @@ TEST_F(ChangePlanTest, EverySecretIsReplacedWhereverTheChangeIsInterrupted) {
   }
 }
 
+TEST_F(ChangePlanTest, AServicesOldKeyIsRevokedOnceEveryHostHasTheNewOne) {
+  exchange_.service_keys["coordinator"] = {"user", "7", "old", "old secret"};
+  Apply(1'000);
+  Edit("services = 1", "services = 2");
+  const auto restart = HasSubstr("write coordinator-key.env; restart lockstep-coordinator");
+  const std::string revoke = "revoke the old API key of coordinator";
+  EXPECT_THAT(Texts(), ElementsAre(restart, restart, restart, revoke));
+
+  exchange_.service_keys["coordinator"] = {"user", "7", "new", "new secret", 2, true};
+  const std::vector<ChangeStep> steps = Plan().value();
+  std::for_each_n(steps.begin(), 3, [this](const ChangeStep& step) { Take(step); });
+  EXPECT_THAT(Texts(), ElementsAre(revoke));
+
+  Edit("services = 2", "services = 1");
+  EXPECT_THAT(Refusal(), HasSubstr("cannot fall"));
+}
+
 TEST_F(ChangePlanTest, AHostThatDiesDuringARotationIsReplaced) {
   Edit("feed = 1", "feed = 2");
   const std::vector<ChangeStep> steps = Plan().value();
@@ -252,25 +275,25 @@ TEST_F(ChangePlanTest, AMistakeNamesItsLine) {
            {"192.0.2.10", "edge.example.com", ":3: the nodes know an edge by its IP address"},
            {"192.0.2.254", "prometheus", ":4: 'prometheus' is not an IP address"},
            {"feed = 1", "feed = 'new'", ":9: feed must be a whole number"},
-           {"name = \"A\"", "name = \"Z\"", ":29: there is no cluster A"},
+           {"name = \"A\"", "name = \"Z\"", ":30: there is no cluster A"},
            {"# standby", "settings.engine.max_orders = 'many'\n#",
-            ":15: engine.max_orders must be"},
-           {"# standby", "settings.engin.max_orders = 5\n#", ":15: there is no section [engin]"},
-           {"# standby", "settings.auth.service = 'x'\n#", ":15: auth.service follows from"},
-           {"# standby", "offsite_store = '/mnt/a'\n#", ":12: payments would wait"},
-           {"# backup", "backup", ":16: s3.env"},
-           {"192.0.2.5", "192.0.2.1", ":20: the host 192.0.2.1 appears twice"},
-           {"192.0.2.5", "a b", ":20: "},
-           {", \"192.0.2.6\"", "", ":18: a cluster needs 3 or 5 hosts"},
-           {"\"192.0.2.6\"", "\"192.0.2.6\", 'x', 'y'", ":18: the number of members cannot change"},
-           {"\"192.0.2.5\", \"192.0.2.6\"", "'x', 'y'", ":18: replacing 2 of 3 members"},
+            ":16: engine.max_orders must be"},
+           {"# standby", "settings.engin.max_orders = 5\n#", ":16: there is no section [engin]"},
+           {"# standby", "settings.auth.service = 'x'\n#", ":16: auth.service follows from"},
+           {"# standby", "offsite_store = '/mnt/a'\n#", ":13: payments would wait"},
+           {"# backup", "backup", ":17: s3.env"},
+           {"192.0.2.5", "192.0.2.1", ":21: the host 192.0.2.1 appears twice"},
+           {"192.0.2.5", "a b", ":21: "},
+           {", \"192.0.2.6\"", "", ":19: a cluster needs 3 or 5 hosts"},
+           {"\"192.0.2.6\"", "\"192.0.2.6\", 'x', 'y'", ":19: the number of members cannot change"},
+           {"\"192.0.2.5\", \"192.0.2.6\"", "'x', 'y'", ":19: replacing 2 of 3 members"},
            {"\"192.0.2.5\", \"192.0.2.6\"", "'192.0.2.6', '192.0.2.5'",
-            ":20: 192.0.2.6 is member 2 of B"},
-           {"taker_fee = 0.001", "taker_fee = '0.1%'", ":26: a fee must be a fraction"},
+            ":21: 192.0.2.6 is member 2 of B"},
+           {"taker_fee = 0.001", "taker_fee = '0.1%'", ":27: a fee must be a fraction"},
            {"price_scale = 2", "price_scale = 3",
-            ":26: these terms count only when a market opens"},
-           {"cluster = \"C\"", "cluster = \"B\"", ":44: a contract cannot migrate"},
-           {"bybit:BTCUSDT", "bybit:$(reboot)", ":55: source may have only"},
+            ":27: these terms count only when a market opens"},
+           {"cluster = \"C\"", "cluster = \"B\"", ":45: a contract cannot migrate"},
+           {"bybit:BTCUSDT", "bybit:$(reboot)", ":56: source may have only"},
        }) {
     const std::string before = text_;
     Edit(from, to);

@@ -4,12 +4,18 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstddef>
 #include <iterator>
+#include <set>
+#include <string>
 #include <vector>
 
+#include "base/status.h"
 #include "layout/bundle_maker.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
+#include "layout/live_state.h"
 #include "layout/node_settings.h"
+#include "routing/partition_map.h"
 
 namespace lockstep::setup {
 namespace {
@@ -49,6 +55,14 @@ Status CheckPermanentChoices(const Change& change) {
                                       "{}, wireguard = {} and feed = {}",
                                       host, bundle.secrets.certificates, bundle.secrets.wireguard,
                                       bundle.secrets.feed));
+    }
+  }
+  for (const auto& [name, key] : exchange.service_keys) {
+    if (layout.service_keys_generation < key.generation) {
+      return RefuseChange(layout.secrets_where,
+                          fmt::format("the numbers in [secrets] cannot fall: the key of {} has "
+                                      "services = {}",
+                                      name, key.generation));
     }
   }
   return Status::Ok();

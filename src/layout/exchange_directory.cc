@@ -1,12 +1,16 @@
 #include "layout/exchange_directory.h"
 
+#include <cstdint>
 #include <filesystem>
+#include <string>
 #include <system_error>
 
 #include "auth/crypto/private_file.h"
 #include "base/os/plain_text.h"
 #include "base/os/posix_file.h"
+#include "base/status.h"
 #include "base/strings.h"
+#include "layout/host_bundle.h"
 
 namespace lockstep::setup {
 namespace {
@@ -14,6 +18,12 @@ namespace {
 constexpr char kServiceKeysFolder[] = "/service-keys";
 
 }  // namespace
+
+const ServiceKey* ExchangeDirectory::FindServiceKey(const std::string& name,
+                                                    std::int64_t generation) const {
+  const auto key = service_keys.find(name);
+  return key == service_keys.end() || key->second.generation < generation ? nullptr : &key->second;
+}
 
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
   const auto certificate = ReadTextFile(directory + "/ca.pem");
@@ -50,18 +60,32 @@ Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
   for (const auto& entry :
        std::filesystem::directory_iterator(directory + kServiceKeysFolder, ignored)) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(entry.path()));
-    exchange.service_keys[entry.path().filename()] = ParseFields(text);
+    TextsByName fields = ParseFields(text);
+    exchange.service_keys[entry.path().filename()] = {
+        .user = fields["USER"],
+        .account = fields["ACCOUNT"],
+        .api_key = fields["LOCKSTEP_API_KEY"],
+        .secret = fields["LOCKSTEP_API_SECRET"],
+        .generation = LeadingNumber<std::int64_t>(fields["GENERATION"]),
+        .has_predecessors = fields["HAS_PREDECESSORS"] == "1"};
   }
   return exchange;
 }
 
 Status SaveServiceKey(const std::string& directory, const std::string& name,
-                      const TextsByName& key) {
+                      const ServiceKey& key) {
   const std::string folder = directory + kServiceKeysFolder;
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(folder));
   std::error_code ignored;  // the directory around it is private too
   std::filesystem::permissions(folder, std::filesystem::perms::owner_all, ignored);
-  return WritePrivateFile(folder + "/" + name, AsBytes(FieldsText(key)));
+  return WritePrivateFile(
+      folder + "/" + name,
+      AsBytes(FieldsText({{"USER", key.user},
+                          {"ACCOUNT", key.account},
+                          {"LOCKSTEP_API_KEY", key.api_key},
+                          {"LOCKSTEP_API_SECRET", key.secret},
+                          {"GENERATION", std::to_string(key.generation)},
+                          {"HAS_PREDECESSORS", key.has_predecessors ? "1" : "0"}})));
 }
 
 }  // namespace lockstep::setup

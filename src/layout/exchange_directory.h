@@ -4,6 +4,7 @@
 // Errors: kInvalidArgument for a missing or damaged file; kIoError.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 
@@ -19,18 +20,31 @@ inline constexpr char kCoordinatorKeyName[] = "coordinator";
 
 using BundlesByHost = std::map<std::string, HostBundle>;
 
+// The API key of the Coordinators, or of one feed.
+struct ServiceKey {
+  std::string user;
+  std::string account;
+  std::string api_key;
+  std::string secret;
+  std::int64_t generation = 1;
+  bool has_predecessors = false;  // the user's older keys may still work
+};
+
 struct ExchangeDirectory {
   std::string id;
   PemPair authority;
   // What a new host gets: the backup key, and the Auth service's first files.
   TextsByName shared;
-  // By name: the fields LOCKSTEP_API_KEY, LOCKSTEP_API_SECRET and ACCOUNT.
-  std::map<std::string, TextsByName> service_keys;
+  std::map<std::string, ServiceKey> service_keys;  // by name
   BundlesByHost bundles;
+
+  // Returns null if the key must be created, or be replaced to reach that generation.
+  [[nodiscard]] const ServiceKey* FindServiceKey(const std::string& name,
+                                                 std::int64_t generation) const;
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);
 [[nodiscard]] Status SaveServiceKey(const std::string& directory, const std::string& name,
-                                    const TextsByName& key);
+                                    const ServiceKey& key);
 
 }  // namespace lockstep::setup

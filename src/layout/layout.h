@@ -122,6 +122,7 @@ struct Layout {
   NamedFile edge_certificate;
   NamedFile edge_key;
   Generations secrets;
+  std::int64_t service_keys_generation = 1;
   std::string secrets_where;
   std::vector<PlannedCluster> clusters;  // the home cluster first
   std::vector<PlannedHost> hosts;        // each cluster's members by id, then its standby

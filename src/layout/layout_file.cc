@@ -5,10 +5,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "base/status.h"
+#include "layout/layout.h"
+#include "layout/market_terms.h"
 #include "layout/node_settings.h"
 #include "layout/table_reader.h"
 #include "net/web/trusted_proxies.h"
@@ -86,10 +90,12 @@ void ReadExchange(const TableReader& top, Layout& layout) {
     top.Require({"edge_certificate", "edge_key"});
   }
   layout.secrets_where = top.Where("secrets");
-  for (const TableReader& secrets : top.Tables("secrets", {"certificates", "wireguard", "feed"})) {
+  for (const TableReader& secrets :
+       top.Tables("secrets", {"certificates", "wireguard", "feed", "services"})) {
     layout.secrets = {.certificates = secrets.Number("certificates", 1, INT32_MAX),
                       .wireguard = secrets.Number("wireguard", 1, INT32_MAX),
                       .feed = secrets.Number("feed", 1, INT32_MAX)};
+    layout.service_keys_generation = secrets.Number("services", 1, INT32_MAX);
   }
 }
 

@@ -4,9 +4,16 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "layout/bundle_maker.h"
+#include "layout/exchange_directory.h"
+#include "layout/layout.h"
+#include "layout/live_state.h"
+#include "layout/market_terms.h"
+#include "routing/partition_map.h"
 
 namespace lockstep::setup {
 namespace {
@@ -38,8 +45,8 @@ std::string FeedsOption(const PlannedMarket& market, const ExchangeDirectory& ex
   std::string feeds;
   for (std::size_t feed = 0; feed < market.feeds.size(); ++feed) {
     const auto key = exchange.service_keys.find(FeedKeyName(market, feed));
-    const bool is_known = key != exchange.service_keys.end() && key->second.contains("ACCOUNT");
-    feeds += (feeds.empty() ? "" : ",") + (is_known ? key->second.at("ACCOUNT") : "NEW") +
+    feeds += (feeds.empty() ? "" : ",") +
+             (key == exchange.service_keys.end() ? "NEW" : key->second.account) +
              (market.feeds[feed].is_own ? ":1:own" : "");
   }
   return "--feeds=" + feeds;

@@ -115,10 +115,14 @@ class WholeExchange(ChangingSite):
         self.assertRegex(self.request(self.members[0], "/coordinator/v1/map", 8060), r'"ETHUSDT"[^}]*"cluster":"D"')
 
         before = self.secrets()
-        for name in ("certificates", "wireguard", "feed"):
+        self.operator.run("cp cluster/service-keys/coordinator old-key")
+        old_key = "env $(cat old-key) lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 symbol list"
+        self.operator.run(old_key)
+        for name in ("certificates", "wireguard", "feed", "services"):
             self.edit(f"{name} = 1", f"{name} = 2")
             self.apply_under_load(f"{name}: rotated")
         self.assertEqual([line for old, new in zip(before, self.secrets(), strict=True) for line in old if line in new], [])
+        self.assertIn("-2015", self.operator.attempt(old_key).stdout)
         self.assertEqual(self.operator.run("lockstep cluster smoke-test").count("settled"), 4)
 
 

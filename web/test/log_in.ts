@@ -1,6 +1,6 @@
 // Logs in on the trading page of a running exchange, for testing/deploy/layout_test.py: log_in.ts URL NAME PASSWORD
 import { chromium } from "playwright-core";
-import { awaitLogin, expectText, openPage } from "./browser.ts";
+import { awaitLogin, openPage } from "./browser.ts";
 
 const [address = "", name = "", password = ""] = process.argv.slice(2);
 const browser = await chromium.launch({
@@ -15,7 +15,7 @@ try {
   await page.fill("[name=password]", password);
   await page.click("#password-form [type=submit]");
   await awaitLogin(page);
-  await expectText(page, "nav", new RegExp(name));
+  await page.waitForSelector(`nav .login[title="${name}"]`);
 } finally {
   await browser.close();
 }

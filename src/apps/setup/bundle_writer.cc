@@ -74,10 +74,13 @@ Status CreateFirstRecords(const Layout& layout, const NewExchange& options,
   KeysFile keys;
   LOCKSTEP_RETURN_IF_ERROR(CreateOperator(scratch, options.operator_name, options.password, keys));
   LOCKSTEP_RETURN_IF_ERROR(WritePrivateFile(directory + "/keys.json", AsBytes(KeysFileText(keys))));
-  const std::string auth = "env -i LD_LIBRARY_PATH=\"$LD_LIBRARY_PATH\" " + OwnProgramWord() +
-                           " auth --data " + ShellWord(scratch);
+  const AuthCommand auth{.start = "env -i LD_LIBRARY_PATH=\"$LD_LIBRARY_PATH\" " +
+                                  OwnProgramWord() + " auth --data " + ShellWord(scratch),
+                         .run = RunShell};
   for (const std::string& name : ServiceKeyNames(layout)) {
-    LOCKSTEP_ASSIGN_OR_RETURN(exchange.service_keys[name], CreateServiceKey(name, auth, RunShell));
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        exchange.service_keys[name],
+        CreateServiceKey(auth, name, layout.service_keys_generation, nullptr));
     LOCKSTEP_RETURN_IF_ERROR(SaveServiceKey(directory, name, exchange.service_keys[name]));
   }
   LOCKSTEP_ASSIGN_OR_RETURN(exchange.shared[kBundledFirstRecords],

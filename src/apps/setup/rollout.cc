@@ -3,14 +3,19 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <stdio.h>
 #include <sys/file.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstddef>
 #include <cstdio>
+#include <expected>
 #include <filesystem>
 #include <functional>
+#include <iterator>
 #include <map>
+#include <string>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -23,10 +28,14 @@
 #include "auth/crypto/private_file.h"
 #include "base/os/plain_text.h"
 #include "base/os/posix_file.h"
+#include "base/status.h"
 #include "base/strings.h"
 #include "layout/bundle_maker.h"
 #include "layout/change_plan.h"
+#include "layout/change_rules.h"
 #include "layout/exchange_directory.h"
+#include "layout/host_bundle.h"
+#include "layout/layout.h"
 #include "layout/layout_file.h"
 #include "layout/takeover.h"
 
@@ -52,7 +61,7 @@ class Rollout {
 
   void Show() const {
     for (const std::string& name : MissingKeys()) {
-      fmt::print("create a user and an API key for {}\n", name);
+      fmt::print("create an API key for {}\n", name);
     }
     for (std::size_t step = 0; step < steps_.size(); ++step) {
       PrintStep(step);
@@ -113,8 +122,9 @@ class Rollout {
 
   [[nodiscard]] std::vector<std::string> MissingKeys() const {
     std::vector<std::string> names = ServiceKeyNames(layout());
-    std::erase_if(
-        names, [this](const std::string& name) { return exchange_.service_keys.contains(name); });
+    std::erase_if(names, [this](const std::string& name) {
+      return exchange_.FindServiceKey(name, layout().service_keys_generation) != nullptr;
+    });
     return names;
   }
 
@@ -132,31 +142,58 @@ class Rollout {
     return Status::Ok();
   }
 
-  Status CreateKeys() {
+  // Uses the first host that responds. A new host may not be installed yet, and an old one dead.
+  [[nodiscard]] Result<AuthCommand> FindAuth() const {
     // An older cluster names its home in auth.env, since its records have moved.
-    constexpr char kAuthOnHost[] =
+    const std::string start =
         "env $(grep -hs ^LOCKSTEP_AUTH_HOME= /etc/lockstep/auth.env /etc/lockstep/auth-home.env) "
         "lockstep --ca /etc/lockstep/ca.pem auth --data /var/lib/lockstep-auth --home-secret "
         "/etc/lockstep/auth-feed.secret";
-    const std::vector<std::string> names = MissingKeys();
-    for (const std::string& name : names) {
-      Result<TextsByName> key = Error(StatusCode::kUnavailable, "no host runs the Auth service");
-      for (const auto& [host, bundle] : exchange_.bundles) {
-        if (!key && bundle.auth() != BundledAuth::kNone) {
-          key =
-              CreateServiceKey(name, kAuthOnHost, std::bind_front(&RemoteHost::Run, Remote(host)));
-        }
+    std::vector<PlannedHost> hosts = layout().HostsWith(&PlannedHost::runs_auth);
+    std::ranges::copy(applied_.layout.HostsWith(&PlannedHost::runs_auth),
+                      std::back_inserter(hosts));
+    Status problem(StatusCode::kUnavailable, "no host runs the Auth service");
+    for (const PlannedHost& host : hosts) {
+      const auto probe = Remote(host.name).Run("test -e /var/lib/lockstep-auth/master.key");
+      if (probe) {
+        return AuthCommand{start, std::bind_front(&RemoteHost::Run, Remote(host.name))};
       }
-      LOCKSTEP_ASSIGN_OR_RETURN(exchange_.service_keys[name], key);
-      LOCKSTEP_RETURN_IF_ERROR(SaveServiceKey(options_.directory, name, *key));
-      fmt::print("created a user and an API key for {}\n", name);
+      problem = probe.error();
     }
-    return names.empty() ? Status::Ok() : Plan();
+    return std::unexpected(problem);
+  }
+
+  Status CreateKeys() {
+    const std::vector<std::string> names = MissingKeys();
+    if (names.empty()) {
+      return Status::Ok();
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto auth, FindAuth());
+    for (const std::string& name : names) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto key,
+                                CreateServiceKey(auth, name, layout().service_keys_generation,
+                                                 exchange_.FindServiceKey(name, 0)));
+      LOCKSTEP_RETURN_IF_ERROR(SaveServiceKey(options_.directory, name, key));
+      exchange_.service_keys[name] = key;
+      fmt::print("created an API key for {}\n", name);
+    }
+    return Plan();
+  }
+
+  [[nodiscard]] Status RevokeOldKeys(const std::string& name) const {
+    ServiceKey key = exchange_.service_keys.at(name);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto auth, FindAuth());
+    LOCKSTEP_RETURN_IF_ERROR(RevokePredecessors(auth, key));
+    key.has_predecessors = false;
+    return SaveServiceKey(options_.directory, name, key);
   }
 
   [[nodiscard]] Status Take(const ChangeStep& step) const {
     if (step.kind == ChangeStep::Kind::kAdmin) {
       return live_.Administer(layout(), step.words);
+    }
+    if (step.kind == ChangeStep::Kind::kRevokeKeys) {
+      return RevokeOldKeys(step.service_key);
     }
     if (step.interrupts_node) {
       LOCKSTEP_RETURN_IF_ERROR(AwaitMajorityWithout(step.host));

@@ -1,19 +1,26 @@
-// Creates the user and the API key of a Coordinator or a feed, through `lockstep auth`.
+// Creates and revokes the API keys of Coordinators and feeds, through `lockstep auth`.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 
 #include "base/status.h"
-#include "layout/host_bundle.h"
+#include "layout/exchange_directory.h"
 
 namespace lockstep::setup {
 
-// `auth` is the start of that command, with the options that find the store. `run` is RunShell, or
-// its equal on another host. Returns the fields of ExchangeDirectory::service_keys.
-[[nodiscard]] Result<TextsByName> CreateServiceKey(
-    const std::string& name, const std::string& auth,
-    const std::function<Result<std::string>(const std::string& script)>& run);
+struct AuthCommand {
+  std::string start;  // with the options that find the store
+  // RunShell, or its equal on another host.
+  std::function<Result<std::string>(const std::string& script)> run;
+};
+
+// Adds a key to the user of `old`, or to a new user if `old` is null.
+[[nodiscard]] Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& name,
+                                                  std::int64_t generation, const ServiceKey* old);
+// Revokes all other keys of the key's user, also those that an interrupted run has left.
+[[nodiscard]] Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key);
 
 // This executable, as one word of a script.
 [[nodiscard]] std::string OwnProgramWord();
