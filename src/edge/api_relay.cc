@@ -4,18 +4,28 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "base/clock.h"
+#include "edge/cluster_socket.h"
 #include "edge/funded_requests.h"
+#include "edge/order_funding.h"
 #include "edge/response_merge.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
+#include "gateway/api/parameters.h"
 #include "gateway/api/websocket_request.h"
+#include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
 #include "relay/cluster_calls.h"
+#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {
@@ -25,6 +35,7 @@ constexpr std::string_view kId = R"({"id":)";
 constexpr std::string_view kAfterId = R"(,"status":)";
 // A path that only a leader accepts.
 constexpr const char* kApiPath = "/ws-api/v3";
+constexpr int kMaxRedirects = 2;
 // A client is not read while this much of its requests is unanswered.
 constexpr std::size_t kMaxUnansweredBytes = std::size_t{512} << 10U;
 
@@ -178,6 +189,9 @@ class ApiRelay::Client final : public WebSocketSession {
     std::map<std::string, std::string> responses = {};  // by cluster
     std::string absent = {};                            // a required cluster that failed to respond
     std::size_t bytes = 0;                              // sent to the clusters
+    std::string text = {};                              // of a request with one part
+    int redirects = 0;
+    std::uint64_t logon_changes = 0;  // when it was sent
   };
 
   struct Part {
@@ -225,6 +239,9 @@ class ApiRelay::Client final : public WebSocketSession {
   }
 
   void Send(PendingRequest pending, const std::vector<Part>& parts) {
+    pending.text = parts.size() == 1 ? parts.front().text : "";
+    pending.logon_changes = logon_changes_;
+    pending.bytes = 0;
     for (const Part& part : parts) {
       pending.missing.insert(part.cluster);
       pending.bytes += part.text.size();
@@ -255,7 +272,7 @@ class ApiRelay::Client final : public WebSocketSession {
         client->channel_->SendText(response);
       }
     };
-    owner_.funding_.Place({.owner = order.cluster, .client = std::string(channel_->peer_address())},
+    owner_.funding_.Place({.client = std::string(channel_->peer_address())},
                           MakeSocketOrder(std::move(link), order.cluster, request.id, order.text));
   }
 
@@ -306,9 +323,24 @@ class ApiRelay::Client final : public WebSocketSession {
     if (pending == pending_.end()) {
       return channel_->SendText(text);  // an event
     }
-    pending->responses[cluster] = text;
     pending->missing.erase(cluster);
-    RespondIfComplete(pending);
+    if (const std::string to = ReadSocketRedirect(text); MayFollow(*pending, cluster, to)) {
+      PendingRequest again = std::move(*pending);
+      pending_.erase(pending);
+      ++again.redirects;
+      const Part part{.cluster = to, .text = std::move(again.text)};
+      return Send(std::move(again), {part});
+    }
+    pending->responses[cluster] = text;
+    RespondIfComplete(pending, cluster);
+  }
+
+  // A migration's source knows the new owner before the edge does. It has executed nothing.
+  [[nodiscard]] bool MayFollow(const PendingRequest& pending, const std::string& from,
+                               const std::string& to) const {
+    return !to.empty() && to != from && !pending.text.empty() &&
+           pending.redirects < kMaxRedirects && pending.logon_changes == logon_changes_ &&
+           !is_closing_ && owner_.deps_.state()->map().FindCluster(to) != nullptr;
   }
 
   void OnUpstreamEnd(const std::string& cluster, bool was_open) {
@@ -339,7 +371,7 @@ class ApiRelay::Client final : public WebSocketSession {
     const auto alive = alive_;
     for (auto& [done, response] : responses) {
       if (*alive != nullptr) {
-        Deliver(done, std::move(response));
+        Deliver(done, cluster, std::move(response));
       }
     }
     if (closes && *alive != nullptr) {
@@ -347,18 +379,20 @@ class ApiRelay::Client final : public WebSocketSession {
     }
   }
 
-  void RespondIfComplete(std::vector<PendingRequest>::iterator pending) {
+  void RespondIfComplete(std::vector<PendingRequest>::iterator pending,
+                         const std::string& cluster) {
     if (pending->missing.empty()) {
       std::string response = MergeResponses(*pending);
       const SocketOrderLink::Done done = std::move(pending->done);
       pending_.erase(pending);
-      Deliver(done, std::move(response));
+      Deliver(done, cluster, std::move(response));
     }
   }
 
-  void Deliver(const SocketOrderLink::Done& done, std::string response) {
+  void Deliver(const SocketOrderLink::Done& done, const std::string& cluster,
+               std::string response) {
     if (done != nullptr) {
-      done(response);
+      done(cluster, response);
     } else {
       channel_->SendText(std::move(response));
     }

@@ -2,7 +2,8 @@
 // of the cluster that can serve it; one socket carries all clusters' user data streams.
 //
 // A client has one connection to each cluster that it uses, opened on demand. Account-wide requests
-// go to all clusters and their responses are merged, omitting unreachable clusters.
+// go to all clusters and their responses are merged, omitting unreachable clusters. A request for a
+// symbol that has just migrated is sent again, to the new owner.
 //
 // An order may draw on the account's other wallets (order_funding.h). Later requests overtake it
 // while it waits for funds. Only the id ties a shortfall to its order, so an order is not funded

@@ -3,19 +3,35 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <set>
+#include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "client/rest/rest_request.h"
 #include "edge/funded_requests.h"
+#include "edge/order_funding.h"
+#include "edge/response_merge.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/cluster_routing.h"
+#include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/rate_limit/address_guard.h"
+#include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "net/web_handler.h"
+#include "relay/cluster_calls.h"
+#include "routing/partition_map.h"
+#include "routing/partition_state.h"
 
 namespace lockstep {
 namespace {
@@ -262,7 +278,7 @@ void EdgeHandler::SendToAny(const std::shared_ptr<const RelayedRequest>& request
 void EdgeHandler::Fund(const Part& part, const HttpRequest& request, bool is_batch,
                        const std::shared_ptr<HttpResponder>& responder) {
   funding_->Place(
-      {.owner = part.cluster, .client = std::string(request.peer_address()), .is_batch = is_batch},
+      {.client = std::string(request.peer_address()), .is_batch = is_batch},
       MakeRestOrder(calls_, part.cluster, part.request, [responder](HttpResult response) {
         responder->Send(ToReply(std::move(response)));
       }));

@@ -4,17 +4,25 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
+#include <memory>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/limits.h"
+#include "edge/order_funding.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
+#include "gateway/api/parameters.h"
 #include "gateway/api/websocket_request.h"
+#include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
+#include "relay/cluster_calls.h"
 
 namespace lockstep {
 namespace {
@@ -64,9 +72,15 @@ class RestOrder final : public FundedRequest, public std::enable_shared_from_thi
         request_(std::move(request)),
         done_(std::move(done)) {}
 
+  [[nodiscard]] const std::string& owner() const override { return owner_; }
+
   void Attempt(std::function<void(const Shortfalls&)> done) override {
     calls_.Send(owner_, ClusterCalls::Recipient::kLeader, request_,
                 [self = shared_from_this(), done = std::move(done)](HttpResult response) {
+                  if (const std::string_view to = response.Header(kRedirectedToHeader);
+                      !to.empty()) {
+                    self->owner_ = to;
+                  }
                   const Shortfalls shortfalls = self->TakeShortfalls(response);
                   if (shortfalls.empty()) {
                     self->Respond(std::move(response));
@@ -123,7 +137,7 @@ class RestOrder final : public FundedRequest, public std::enable_shared_from_thi
   }
 
   ClusterCalls& calls_;
-  const std::string owner_;
+  std::string owner_;
   const std::shared_ptr<const RelayedRequest> request_;
   const ClusterCalls::Done done_;
   std::optional<HttpResult> batch_so_far_;
@@ -137,17 +151,20 @@ class SocketOrder final : public FundedRequest, public std::enable_shared_from_t
         id_(std::move(id)),
         message_(std::move(message)) {}
 
+  [[nodiscard]] const std::string& owner() const override { return owner_; }
+
   void Attempt(std::function<void(const Shortfalls&)> done) override {
     std::string marked = message_;
     marked.insert(marked.find('{') + 1, R"("mayTransfer":true,)");
-    SendOrder(std::move(marked),
-              [self = shared_from_this(), done = std::move(done)](const std::string& response) {
-                const Shortfalls shortfalls = ReadSocketShortfalls(response);
-                if (shortfalls.empty()) {
-                  self->link_.respond(response);
-                }
-                done(shortfalls);
-              });
+    SendOrder(std::move(marked), [self = shared_from_this(), done = std::move(done)](
+                                     const std::string& cluster, const std::string& response) {
+      self->owner_ = cluster;
+      const Shortfalls shortfalls = ReadSocketShortfalls(response);
+      if (shortfalls.empty()) {
+        self->link_.respond(response);
+      }
+      done(shortfalls);
+    });
   }
 
   // A signature covers only the parameters. With the method order.test, even a node that ignores
@@ -168,15 +185,20 @@ class SocketOrder final : public FundedRequest, public std::enable_shared_from_t
       json.Field("fetch", ToText(fetch));
       json.RawField("params", params + "}");
     });
-    if (!link_.send(source, id, std::move(message),
-                    [done = std::move(done)](const std::string& response) {
-                      done(UnitsOf(Descend(ParseIfItHas(R"("units")", response), {"result"})));
-                    })) {
+    if (!link_.send(
+            source, id, std::move(message),
+            [done = std::move(done)](const std::string& /*cluster*/, const std::string& response) {
+              done(UnitsOf(Descend(ParseIfItHas(R"("units")", response), {"result"})));
+            })) {
       GiveUp();
     }
   }
 
-  void Finish() override { SendOrder(message_, link_.respond); }
+  void Finish() override {
+    SendOrder(message_,
+              [respond = link_.respond](const std::string& /*cluster*/,
+                                        const std::string& response) { respond(response); });
+  }
 
  private:
   void SendOrder(std::string message, SocketOrderLink::Done done) {
@@ -197,7 +219,7 @@ class SocketOrder final : public FundedRequest, public std::enable_shared_from_t
   }
 
   const SocketOrderLink link_;
-  const std::string owner_;
+  std::string owner_;
   const std::string id_;
   const std::string message_;
 };
@@ -214,6 +236,16 @@ std::shared_ptr<FundedRequest> MakeSocketOrder(SocketOrderLink link, std::string
                                                std::string id, std::string message) {
   return std::make_shared<SocketOrder>(std::move(link), std::move(owner), std::move(id),
                                        std::move(message));
+}
+
+std::string ReadSocketRedirect(std::string_view response) {
+  // Even an empty Document allocates.
+  if (!response.contains(R"("status":503,"error":{"code":-1008,)")) {
+    return {};
+  }
+  const rapidjson::Document document = ParseJson(response);
+  const rapidjson::Value* const cluster = Descend(document, {"error", "data", "cluster"});
+  return cluster != nullptr && cluster->IsString() ? cluster->GetString() : "";
 }
 
 Shortfalls ReadSocketShortfalls(std::string_view response) {

@@ -22,19 +22,23 @@ namespace lockstep {
 
 // What an order on the WebSocket API needs from its client's connection.
 struct SocketOrderLink {
-  using Done = std::function<void(const std::string& response)>;
+  // `cluster` has responded: after a redirect, it is not the one that was asked.
+  using Done = std::function<void(const std::string& cluster, const std::string& response)>;
   // Sends a message with the given id to a cluster. Returns false, and sends nothing, if the client
   // has left or the order's credentials no longer apply.
   std::function<bool(const std::string& cluster, const std::string& id, std::string message,
                      Done done)>
       send;
-  Done respond;  // to the client
+  std::function<void(const std::string& response)> respond;  // to the client
 };
 
 // `message`: the client's request, which must be valid. `id`: its id, as a JSON token.
 [[nodiscard]] std::shared_ptr<FundedRequest> MakeSocketOrder(SocketOrderLink link,
                                                              std::string owner, std::string id,
                                                              std::string message);
+
+// Returns the cluster to which a response of the WebSocket API redirects; empty: it is no redirect.
+[[nodiscard]] std::string ReadSocketRedirect(std::string_view response);
 
 // Returns the shortfall that a response of the WebSocket API reports, if any.
 [[nodiscard]] Shortfalls ReadSocketShortfalls(std::string_view response);

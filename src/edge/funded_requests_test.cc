@@ -27,6 +27,7 @@
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "relay/cluster_calls.h"
+#include "routing/partition_state.h"
 #include "testing/support/fake_channel.h"
 #include "testing/support/two_web_nodes.h"
 #include "testing/support/web_node.h"
@@ -207,6 +208,61 @@ TEST_F(FundedRequestsTest, UnsignedOrderIsNotResentAfterAnotherLogon) {
   session_->OnText(R"({"id":2,"method":"session.logon","params":{"accessToken":"other"}})", 1);
   EXPECT_THAT(Receive(), StartsWith(R"({"id":1,"status":400,"error":{"code":-2010,)"));
   EXPECT_THAT(a_.received(), Each(HasSubstr("session.logon")));
+}
+
+// The edge's map still has ETHUSDT on B, which redirects to A. Only B has funds.
+class MigratedSymbolTest : public FundedRequestsTest {
+ protected:
+  void SetUp() override {
+    b_ = std::make_unique<WebNode>(
+        [this](const HttpRequest& request) {
+          const auto fetch = ParseFundsFetch(request.Header(kFetchHeader));
+          if (!fetch) {
+            return HttpReply{
+                .status = 307, .body = {}, .headers = {{"Location", target_.AsNode(0).rest + "/"}}};
+          }
+          return HttpReply{.body = Send(*fetch)};
+        },
+        [this](std::string_view text) -> std::string {
+          WebSocketRequest request;
+          EXPECT_TRUE(ReadWebSocketRequest(text, request)) << text;
+          const auto fetch = ParseFundsFetch(request.fetch);
+          return R"({"id":)" + request.id +
+                 (fetch ? R"(,"status":200,"result":)" + Send(*fetch) + "}"
+                        : R"(,"status":503,"error":{"code":-1008,"data":{"cluster":"A"}}})");
+        });
+    state_ = TwoWebNodes(target_.port(), b_->port());
+  }
+  void TearDown() override { b_.reset(); }
+
+  std::string Send(const FundsFetch& fetch) {
+    is_funded_ = fetch.to == "A";
+    return R"({"units":)" + std::to_string(fetch.units) + "}";
+  }
+
+  std::atomic<bool> is_funded_ = false;
+  WebNode target_{[this](const HttpRequest&) {
+                    return is_funded_
+                               ? HttpReply{}
+                               : HttpReply{.status = 400,
+                                           .body = R"({"missing":{"asset":"USDT","units":10}})"};
+                  },
+                  [this](std::string_view) { return is_funded_ ? kPlaced : kLacksTen; }};
+};
+
+TEST_F(MigratedSymbolTest, RestOrderIsFundedOnTheNewOwner) {
+  EXPECT_EQ(Post("/api/v3/order").status, 200U);
+}
+
+TEST_F(MigratedSymbolTest, SocketOrderIsFundedOnTheNewOwner) {
+  session_->OnText(kOrder, 1);
+  EXPECT_EQ(Receive(), kPlaced);
+}
+
+TEST_F(MigratedSymbolTest, SocketCancelFollowsTheRedirect) {
+  is_funded_ = true;
+  session_->OnText(R"({"id":1,"method":"order.cancel","params":{"symbol":"ETHUSDT"}})", 1);
+  EXPECT_EQ(Receive(), kPlaced);
 }
 
 }  // namespace

@@ -2,10 +2,20 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
 #include <set>
+#include <string>
+#include <utility>
 #include <vector>
 
+#include "base/counter.h"
 #include "base/time_units.h"
+#include "gateway/api/cluster_routing.h"
+#include "gateway/api/endpoint.h"
+#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {
@@ -48,6 +58,8 @@ class AssetNeed {
     }
   }
 
+  void AskAgain(std::vector<std::string> sources) { sources_ = std::move(sources); }
+
   // The cluster to ask next; null if none has funds left.
   [[nodiscard]] const std::string* source() const {
     return sources_.empty() ? nullptr : &sources_.back();
@@ -86,6 +98,8 @@ struct OrderFunding::Order {
   Placement placement;
   std::shared_ptr<FundedRequest> request;
   std::int64_t until_ns = 0;
+  std::string owner;             // the cluster that gets the funds
+  bool has_stray_funds = false;  // some were on their way to an earlier owner
   std::vector<std::string> sources;
   std::map<std::string, AssetNeed> needs;                // by asset
   std::set<std::pair<std::string, std::int64_t>> asked;  // the source and units of each fetch
@@ -97,17 +111,28 @@ void OrderFunding::Place(Placement placement, std::shared_ptr<FundedRequest> req
   order->placement = std::move(placement);
   order->request = std::move(request);
   order->until_ns = clock_.MonotonicNs() + kTimeoutNs;
-  if (const auto state = state_()) {
-    for (const PartitionCluster& cluster : state->map().clusters) {
-      if (cluster.name != order->placement.owner && !state->IsDown(cluster.name)) {
-        order->sources.push_back(cluster.name);
-      }
-    }
-  }
+  Aim(*order);
   if (order->sources.empty()) {
     return order->request->Finish();
   }
   Attempt(order);
+}
+
+// Starts to collect funds for the cluster that has the symbol now.
+void OrderFunding::Aim(Order& order) const {
+  order.owner = order.request->owner();
+  for (const auto& [asset, need] : std::exchange(order.needs, {})) {
+    order.has_stray_funds = order.has_stray_funds || need.in_transit() > 0;
+  }
+  order.funded_count = nullptr;
+  order.sources.clear();
+  if (const auto state = state_()) {
+    for (const PartitionCluster& cluster : state->map().clusters) {
+      if (cluster.name != order.owner && !state->IsDown(cluster.name)) {
+        order.sources.push_back(cluster.name);
+      }
+    }
+  }
 }
 
 void OrderFunding::Attempt(const std::shared_ptr<Order>& order) {
@@ -125,8 +150,11 @@ void OrderFunding::OnShortfalls(const std::shared_ptr<Order>& order, const Short
   if (now_ns >= order->until_ns) {
     return order->request->Finish();
   }
+  if (order->request->owner() != order->owner) {
+    Aim(*order);
+  }
   if (order->funded_count == nullptr) {
-    order->funded_count = funded_counts_->Of(order->placement.owner, order->placement.client);
+    order->funded_count = funded_counts_->Of(order->owner, order->placement.client);
   }
   bool expects_funds = false;
   for (const auto& [asset, missing] : shortfalls) {
@@ -136,16 +164,23 @@ void OrderFunding::OnShortfalls(const std::shared_ptr<Order>& order, const Short
     }
     expects_funds = expects_funds || need.in_transit() >= (order->placement.is_batch ? 1 : missing);
   }
-  if (!expects_funds) {
+  if (expects_funds) {
+    return loop_.After(kPause, [this, order] { Attempt(order); });
+  }
+  if (!order->has_stray_funds) {
     return order->request->Finish();  // the wallets together do not hold enough
   }
-  loop_.After(kPause, [this, order] { Attempt(order); });
+  // The earlier owner can send those funds on only after they have arrived there.
+  for (auto& [asset, need] : order->needs) {
+    need.AskAgain(order->sources);
+  }
+  loop_.After(std::chrono::milliseconds(kTransferNs / kNsPerMs), [this, order] { Attempt(order); });
 }
 
 void OrderFunding::Fetch(const std::shared_ptr<Order>& order, const std::string& asset,
                          std::int64_t units) {
   const std::string source = *order->needs.at(asset).source();
-  FundsFetch fetch{.to = order->placement.owner, .asset = asset, .units = units};
+  FundsFetch fetch{.to = order->owner, .asset = asset, .units = units};
   // A cluster takes a second fetch of the same amount for a retry, and would send nothing.
   while (!order->asked.emplace(source, fetch.units).second) {
     ++fetch.units;

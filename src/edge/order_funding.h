@@ -4,7 +4,8 @@
 // The symbol's cluster responds to such an order with the shortfall, executes nothing, and allows a
 // retry. The order's credentials then go to the other clusters in turn, asking them to send funds.
 // A Coordinator completes the transfer, while this class keeps retrying the order. If the account's
-// total balance is insufficient, the last attempt gets the usual rejection.
+// total balance is insufficient, the last attempt gets the usual rejection. If the symbol migrates
+// meanwhile, the funds follow it.
 //
 // Threads: the loop thread.
 // Lifetime: destroy it after the loop has stopped.
@@ -37,6 +38,8 @@ using Shortfalls = std::map<std::string, std::int64_t>;
 class FundedRequest {
  public:
   virtual ~FundedRequest() = default;
+  // The symbol's cluster: the one that responded to the last attempt.
+  [[nodiscard]] virtual const std::string& owner() const = 0;
   // Sends the request to the symbol's cluster, which may report shortfalls. If it reports none, the
   // client has its response.
   virtual void Attempt(std::function<void(const Shortfalls&)> done) = 0;
@@ -65,7 +68,6 @@ class OrderFunding {
  public:
   using State = std::function<std::shared_ptr<const PartitionState>()>;
   struct Placement {
-    std::string owner;      // the cluster that trades the symbol
     std::string client;     // the client's address
     bool is_batch = false;  // a part of the missing funds may be enough for some of the orders
   };
@@ -78,6 +80,7 @@ class OrderFunding {
 
  private:
   struct Order;
+  void Aim(Order& order) const;
   void Attempt(const std::shared_ptr<Order>& order);
   void OnShortfalls(const std::shared_ptr<Order>& order, const Shortfalls& shortfalls);
   void Fetch(const std::shared_ptr<Order>& order, const std::string& asset, std::int64_t units);

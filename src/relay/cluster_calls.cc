@@ -2,14 +2,28 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
 #include <random>
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
+#include "base/clock.h"
+#include "base/status.h"
 #include "base/time_units.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/request_traces.h"
+#include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
 #include "protocol/timeline/log_point.h"
+#include "routing/partition_map.h"
+#include "routing/partition_state.h"
 
 namespace lockstep {
 namespace {
@@ -38,10 +52,12 @@ bool IsNodeOf(const PartitionCluster& cluster, std::string_view address) {
                              [address](const PartitionNode& node) { return node.rest == address; });
 }
 
-bool IsInMap(const PartitionState& state, std::string_view address) {
-  return std::ranges::any_of(state.map().clusters, [address](const PartitionCluster& cluster) {
-    return IsNodeOf(cluster, address);
-  });
+// Returns null if the address is not in the map.
+const PartitionCluster* ClusterAt(const PartitionState& state, std::string_view address) {
+  const auto found = std::ranges::find_if(
+      state.map().clusters,
+      [address](const PartitionCluster& cluster) { return IsNodeOf(cluster, address); });
+  return found == state.map().clusters.end() ? nullptr : &*found;
 }
 
 bool MayHaveArrived(const Status& error) {
@@ -57,9 +73,10 @@ struct ClusterCalls::Call {
   ExtraHeader extra;
   Done done;
   std::int64_t until_ns = 0;
-  std::string address;      // address of the current attempt, as in the map
-  std::string redirect_to;  // the target of a 307, for the next attempt
-  std::string avoid;        // the node that just failed
+  std::string address;            // address of the current attempt, as in the map
+  std::string redirect_to;        // the target of a 307, for the next attempt
+  std::string address_cluster{};  // after a redirect: the cluster of `address`
+  std::string avoid;              // the node that just failed
   std::chrono::milliseconds pause = kFirstPause;
   HttpResult last = {};       // the last 503 from a node; status 0: none yet
   int hops = 0;               // redirects followed since the last pause
@@ -202,8 +219,10 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
     const std::string redirect_origin = OriginOf(response->Header("Location"));
     // Follow a redirect only to a node in the map: any other server could capture the signed
     // request and forge a response.
-    if (state != nullptr && IsInMap(*state, redirect_origin) && redirect_origin != call->avoid &&
-        ++call->hops <= kMaxHops) {
+    const PartitionCluster* const target =
+        state == nullptr ? nullptr : ClusterAt(*state, redirect_origin);
+    if (target != nullptr && redirect_origin != call->avoid && ++call->hops <= kMaxHops) {
+      call->address_cluster = target->name;
       call->redirect_to = redirect_origin;
       call->avoid.clear();
       return Attempt(call);
@@ -219,6 +238,9 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
   }
   if (call->recipient == Recipient::kLeader) {
     RecordLeader(call->cluster, call->address);
+  }
+  if (call->hops > 0 && call->address_cluster != call->cluster) {
+    response->headers.emplace_back(kRedirectedToHeader, call->address_cluster);
   }
   call->done(std::move(*response));
 }

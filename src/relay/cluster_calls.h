@@ -41,6 +41,9 @@ struct RelayedRequest {
 // Returns a random value for the `nonce` parameter, which makes an unsigned request safe to resend.
 [[nodiscard]] std::string NewNonce();
 
+// Added to a response that came from another cluster than the one that was asked: its name.
+inline constexpr std::string_view kRedirectedToHeader = "X-Lockstep-Redirected-To";
+
 class ClusterCalls {
  public:
   struct Limits {

@@ -271,3 +271,23 @@ def test_the_coordinator_counts_all_parts_of_a_cancel_or_freeze(clusters, method
     action = next(one for one in operator.signed("GET", "/coordinator/v1/actions", all=True)["actions"] if one["number"] == number)
     assert [(one["state"], one["response"]["cancelledOrders"]) for one in action["clusters"]] == [("DONE", ORDERS), ("DONE", 0)]
     assert maker.signed("GET", "/api/v3/openOrders") == []
+
+
+@pytest.mark.parametrize("transport", ["rest", "socket"])
+def test_orders_that_need_funds_are_placed_while_their_symbol_migrates(clusters, user, transport):
+    def place(quantity):
+        order = BUY | {"price": "1", "quantity": str(quantity)}
+        placed = user.rest.signed("POST", "/api/v3/order", **order) if transport == "rest" else ask(socket, "order.place", **order)
+        assert placed.get("result", placed).get("status") == "NEW", placed
+
+    # Each order needs all the free funds, wherever they are.
+    with user.socket() as socket, ThreadPoolExecutor(1) as pool:
+        user.deposit("A", "USDT", 10)
+        place((user.free("A", "USDT") + user.free("B", "USDT")) // 1)
+        for to in "ABAB":
+            migration = pool.submit(clusters.admin, "symbol", "move", "ETHUSDT", "--to", to)
+            for cluster in itertools.takewhile(lambda _, migration=migration: not migration.done(), "AB" * 20):
+                user.deposit(cluster, "USDT", 10)
+                place(10)
+            migration.result()
+    user.rest.signed("DELETE", "/api/v3/openOrders", symbol="ETHUSDT")
