@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <memory>
 #include <string>
@@ -12,22 +13,29 @@
 
 #include "auth/permission_names.h"
 #include "base/status.h"
+#include "base/strong_id.h"
 #include "base/time_units.h"
 #include "coordinator/queued_action.h"
 #include "gateway/admin/actions/action_commands.h"
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_requests.h"
+#include "gateway/admin/audited_actions.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
 #include "gateway/api/signed_text.h"
 #include "net/address.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "net/web_handler.h"
 #include "protocol/command_senders.h"
+#include "protocol/permissions.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
+#include "relay/cluster_calls.h"
 #include "routing/partition_map.h"
 
 namespace lockstep {
@@ -56,11 +64,12 @@ HttpReply ToReply(HttpResult response) {
 
 ApiResult<std::string> ChooseCluster(const PartitionMap& map, const AdminEndpoint& endpoint,
                                      Parameters& parameters) {
-  const bool lists_cluster = endpoint.id == AdminEndpointId::kSymbols && parameters.Has("cluster");
-  if (IsAboutMarket(endpoint.path) && !lists_cluster) {
+  const bool is_list = endpoint.id == AdminEndpointId::kSymbols;
+  if (IsAboutMarket(endpoint.path) && !(is_list && parameters.Has("cluster"))) {
     const Parameter* const symbol = parameters.Find("symbol");
     if (symbol == nullptr) {
-      return std::unexpected(MakeError(ErrorKind::kMandatoryParameter, "symbol"));
+      return std::unexpected(
+          MakeError(ErrorKind::kMandatoryParameter, is_list ? "cluster" : "symbol"));
     }
     const PlacedSymbol* const placed = map.FindSymbol(symbol->value);
     if (placed == nullptr) {

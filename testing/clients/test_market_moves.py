@@ -42,6 +42,7 @@ async def test_clients_see_no_error_while_their_symbol_migrates(clusters):
         for to in "BABA":
             await progress()
             print(await asyncio.to_thread(clusters.admin, "symbol", "move", "BTCUSDT", "--to", to))
+            assert "BTCUSDT" in await asyncio.to_thread(clusters.admin, "symbol", "list", "--cluster", to)
         await progress()
         stop.set()
         await running

@@ -87,6 +87,7 @@ void AddSymbolCommands(const AdminBuilder& build) {
 
   CLI::App& list = *symbol.add_subcommand("list", "List all markets, or show one");
   build.Option(list, "name", "symbol", "Symbol, e.g. BTCUSDT");
+  build.ClusterOption(list);
   build.Sends(list, RestMethod::kGet, "/admin/v1/symbols", AdminView::kSymbols);
 }
 
