@@ -23,6 +23,8 @@ setUpModule = prepare_site
 
 
 class ChangingSite(Site):
+    """A subclass names its EDGE, and the MARKETS of its load."""
+
     def edit(self, old, new):
         path = self.operator.path("layout.toml")
         self.assertIn(old, path.read_text())
@@ -45,6 +47,24 @@ class ChangingSite(Site):
     def admin(self, words):
         return self.operator.run(f"lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 --keys cluster/keys.json {words}")
 
+    def open_accounts(self, assets):
+        self.buyer, self.seller = (EdgeTrader(self.EDGE, self.operator.path("cluster/ca.pem"), name) for name in ("alice", "bob"))
+        deposits = [(trader, asset) for trader in (self.buyer, self.seller) for asset in assets]
+        for number, (trader, asset) in enumerate(deposits, 1):
+            self.admin(f"deposit {trader.account} {asset} {10**7 if asset == 'USDT' else 100} --source 1 --number {number}")
+
+    def apply_under_load(self, what):
+        for trader in (self.buyer, self.seller):
+            trader.log_in()
+        began = time.monotonic()
+        with Load(self.buyer, self.seller, dict.fromkeys(self.MARKETS, 60000)) as load:
+            self.apply()
+        orders, longest_s = sum(map(len, load.acknowledged.values())), max(load.longest_s.values())
+        print(f"{what}: {time.monotonic() - began:.0f} s, {orders} orders, longest wait {longest_s:.2f} s", flush=True)
+        self.assertEqual((load.failures, load.lost_orders()), ([], []))
+        with self.subTest(what):
+            self.assertLess(longest_s, MAX_WAIT_S, load.longest_s)
+
 
 class WholeExchange(ChangingSite):
     EDGE = "192.0.2.10:8000"
@@ -65,36 +85,18 @@ class WholeExchange(ChangingSite):
         output = self.operate(commands(WHOLE, 1))
         self.assertEqual(re.findall(rf"settled on cluster (\w), through https://{self.EDGE}", output), ["A", "B", "C"])
 
-    def open_accounts(self):
-        self.buyer, self.seller = (EdgeTrader(self.EDGE, self.operator.path("cluster/ca.pem"), name) for name in ("alice", "bob"))
-        deposits = [(trader, asset) for trader in (self.buyer, self.seller) for asset in ("USDT", "BTC", "ETH")]
-        for number, (trader, asset) in enumerate(deposits, 1):
-            self.admin(f"deposit {trader.account} {asset} {10**7 if asset == 'USDT' else 100} --source 1 --number {number}")
-        for trader in (self.buyer, self.seller):
-            trader.call("POST", "/sapi/v1/asset/transfer", type="MAIN_UMFUTURE", asset="USDT", amount=10**6)
-
     def log_in_with_a_browser(self):
         chromium = shutil.which("chromium-headless-shell") or shutil.which("chromium")
         subprocess.run(["node", ROOT / "web/test/log_in.ts", f"https://{self.EDGE}", "alice", PASSWORD], env=os.environ | {"CHROMIUM": chromium}, check=True)
-
-    def apply_under_load(self, what):
-        for trader in (self.buyer, self.seller):
-            trader.log_in()
-        began = time.monotonic()
-        with Load(self.buyer, self.seller, dict.fromkeys(self.MARKETS, 60000)) as load:
-            self.apply()
-        orders, longest_s = sum(map(len, load.acknowledged.values())), max(load.longest_s.values())
-        print(f"{what}: {time.monotonic() - began:.0f} s, {orders} orders, longest wait {longest_s:.2f} s", flush=True)
-        self.assertEqual((load.failures, load.lost_orders()), ([], []))
-        with self.subTest(what):
-            self.assertLess(longest_s, MAX_WAIT_S, load.longest_s)
 
     def secrets(self):
         return [self.hosts[number].run("cd /etc/lockstep; wg show lockstep public-key; sha256sum key.pem feed.secret").splitlines() for number in (1, 4, 9)]
 
     def test_it_is_built_and_changed_while_it_trades(self):
         self.build()
-        self.open_accounts()
+        self.open_accounts(("USDT", "BTC", "ETH"))
+        for trader in (self.buyer, self.seller):
+            trader.call("POST", "/sapi/v1/asset/transfer", type="MAIN_UMFUTURE", asset="USDT", amount=10**6)
         self.log_in_with_a_browser()
         for api, symbol in self.MARKETS:
             self.seller.order(symbol, "SELL", 60000, "0.001", api)
@@ -116,7 +118,7 @@ class WholeExchange(ChangingSite):
 
         before = self.secrets()
         self.operator.run("cp cluster/service-keys/coordinator old-key")
-        old_key = "env $(cat old-key) lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 symbol list"
+        old_key = "env $(cat old-key) lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 symbol list --cluster A"
         self.operator.run(old_key)
         for name in ("certificates", "wireguard", "feed", "services"):
             self.edit(f"{name} = 1", f"{name} = 2")
@@ -127,6 +129,9 @@ class WholeExchange(ChangingSite):
 
 
 class TakenOver(ChangingSite):
+    EDGE = "192.0.2.2:8000"
+    MARKETS = (("/api/v3", "BTCUSDT"),)
+
     def test_a_cluster_from_options_gains_a_standby_an_edge_and_a_backup(self):
         self.operate(commands(CREATE))
         for host in self.members:
@@ -159,6 +164,19 @@ class TakenOver(ChangingSite):
         wait_until(lambda: self.try_request(late, "/healthz"), late.journal)
         late.run(name)
         wait_until(lambda: "192.0.2.4:9099" in late.run("wg show lockstep endpoints"), late.journal)
+        if not IS_FULL:
+            return
+
+        standby.boot()
+        wait_until(lambda: "settled" in self.operator.attempt("lockstep cluster smoke-test").stdout, standby.journal)
+        self.open_accounts(("USDT", "BTC"))
+        self.new_host(50).run(name)
+        self.members[0].destroy()
+        self.edit("192.0.2.1", "192.0.2.50")
+        self.edit("[[clusters]]", "[secrets]\ncertificates = 2\nwireguard = 2\nfeed = 2\nservices = 2\n[[clusters]]")
+        self.apply_under_load("a dead host of the home cluster is replaced, and every secret rotated")
+        self.assertIn("settled", self.operator.run("lockstep cluster smoke-test"))
+        late.run("lockstep cluster store verify /srv/backup --config /etc/lockstep/node.toml")
 
 
 if __name__ == "__main__":
