@@ -37,7 +37,7 @@ struct SocketOrderLink {
                                                              std::string owner, std::string id,
                                                              std::string message);
 
-// Returns the cluster to which a response of the WebSocket API redirects; empty: it is no redirect.
+// Returns the cluster to which a response of the WebSocket API redirects, if it does.
 [[nodiscard]] std::string ReadSocketRedirect(std::string_view response);
 
 // Returns the shortfall that a response of the WebSocket API reports, if any.
