@@ -92,11 +92,14 @@ Result<BundleMaker> BundleMaker::Open(const Layout& layout, const ExchangeDirect
     return Error(StatusCode::kIoError, "this machine has no source of random numbers");
   }
   BundleMaker maker(layout, exchange);
-  maker.exchange_.shared.emplace(kBundledBackupKey, RandomBytes(MasterKey::kBytes));
   LOCKSTEP_RETURN_IF_ERROR(maker.ReadNamedFiles());
   const FeedSecret common = CommonFeedSecret(layout, exchange);
+  BackupKeys backup = exchange.NewestBackupKeys();
+  if (backup.bytes.empty() && layout.encrypts_backups) {
+    backup = {.bytes = RandomBytes(MasterKey::kBytes), .generation = layout.secrets.backup};
+  }
   for (const PlannedHost& host : layout.hosts) {
-    LOCKSTEP_RETURN_IF_ERROR(maker.TakeSecrets(host, common));
+    LOCKSTEP_RETURN_IF_ERROR(maker.TakeSecrets(host, common, backup));
   }
   return maker;
 }
@@ -126,9 +129,11 @@ Status BundleMaker::ReadNamedFiles() {
   return Status::Ok();
 }
 
-Status BundleMaker::TakeSecrets(const PlannedHost& host, const FeedSecret& common) {
+Status BundleMaker::TakeSecrets(const PlannedHost& host, const FeedSecret& common,
+                                const BackupKeys& backup) {
   HostSecrets& own = own_[host.name];
   own.feed = common;
+  own.backup = backup;
   const auto installed = exchange_.bundles.find(host.name);
   if (installed == exchange_.bundles.end()) {
     own.trusted = exchange_.authority.certificate;
@@ -141,6 +146,9 @@ Status BundleMaker::TakeSecrets(const PlannedHost& host, const FeedSecret& commo
   own.generations = bundle.secrets;
   if (bundle.files.contains(kBundledFeedSecret)) {
     own.feed = FeedSecretIn(bundle);
+  }
+  if (bundle.files.contains(kBundledBackupKey)) {
+    own.backup = {.bytes = bundle.files[kBundledBackupKey], .generation = bundle.secrets.backup};
   }
   if (host.HasNode()) {
     LOCKSTEP_ASSIGN_OR_RETURN(tunnel_keys_[host.name], TunnelKeysIn(bundle.files[kBundledTunnel]));
@@ -190,6 +198,11 @@ HostBundle BundleMaker::Make(const PlannedHost& host) const {
     bundle.files[kBundledFeedSecret] = own.feed.bytes;
     bundle.feed_stage = own.feed.stage;
   }
+  // The keys stay when encryption ends, because the earlier stores need them.
+  if (host.HasNode() && !own.backup.bytes.empty()) {
+    bundle.files[kBundledBackupKey] = own.backup.bytes;
+    bundle.secrets.backup = own.backup.generation;
+  }
   if (host.HasNode()) {
     AddNodeFiles(host, bundle.files);
   }
@@ -207,9 +220,6 @@ void BundleMaker::AddNodeFiles(const PlannedHost& host, TextsByName& files) cons
                 {"unit-nftables.conf", NftablesDropIn()}});
   if (files[kBundledTunnel].contains(kNamedEndpointMark)) {
     files.insert({{"find-peers.sh", PeerFinderScript()}, {"unit-peers.conf", PeerFinderUnit()}});
-  }
-  if (layout_.encrypts_backups) {
-    files[kBundledBackupKey] = exchange_.shared.at(kBundledBackupKey);
   }
   const auto& backup = layout_.FindCluster(host.cluster)->backup;
   if (backup && backup->host == host.name) {

@@ -47,18 +47,20 @@ class BundleMaker {
   // kInvalidArgument: the host's certificate is from another authority.
   Status ReplaceCertificate(const PlannedHost& host);
   [[nodiscard]] FeedSecret& feed_secret(const PlannedHost& host) { return own_[host.name].feed; }
+  [[nodiscard]] BackupKeys& backup_keys(const PlannedHost& host) { return own_[host.name].backup; }
 
  private:
   struct HostSecrets {
     PemPair tls;
     std::string trusted;  // ca.pem, to which an operator may have added
     FeedSecret feed;
+    BackupKeys backup;
     Generations generations;
   };
 
   BundleMaker(const Layout& layout, const ExchangeDirectory& exchange)
       : layout_(layout), exchange_(exchange) {}
-  Status TakeSecrets(const PlannedHost& host, const FeedSecret& common);
+  Status TakeSecrets(const PlannedHost& host, const FeedSecret& common, const BackupKeys& backup);
   Status ReadNamedFiles();
   void AddNodeFiles(const PlannedHost& host, TextsByName& files) const;
   void AddServiceFiles(const PlannedHost& host, TextsByName& files) const;

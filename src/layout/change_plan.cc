@@ -16,6 +16,7 @@
 #include "base/status.h"
 #include "layout/bundle_maker.h"
 #include "layout/change_rules.h"
+#include "layout/exchange_directory.h"
 #include "layout/host_bundle.h"
 #include "layout/layout.h"
 #include "layout/live_state.h"
@@ -86,6 +87,7 @@ class ChangePlanner {
     LOCKSTEP_RETURN_IF_ERROR(RotateCertificates());
     RotateTunnelKeys();
     RotateFeedSecret();
+    RotateBackupKey();
     LOCKSTEP_RETURN_IF_ERROR(CheckMajorities());
     return std::move(steps_);
   }
@@ -232,6 +234,27 @@ class ChangePlanner {
       for (const PlannedHost& host : layout_.hosts) {
         if (FeedSecret& own = maker_.feed_secret(host); own.Progress() < next.Progress()) {
           own = next;
+          Put(host, maker_.Make(host));
+        }
+      }
+    }
+  }
+
+  // The backups get the new key last. By then the operator's directory has it for certain, and so
+  // has each standby, which reads the store in a promotion.
+  void RotateBackupKey() {
+    BackupKeys newest = change_.exchange.NewestBackupKeys();
+    if (newest.bytes.empty()) {
+      return;
+    }
+    if (newest.generation < layout_.secrets.backup) {
+      newest = {.bytes = RandomBytes(MasterKey::kBytes) + newest.bytes,
+                .generation = layout_.secrets.backup};
+    }
+    for (const bool runs_backup : {false, true}) {
+      for (const PlannedHost& host : layout_.hosts) {
+        if (IsAmong(installed_.at(host.name).Units(), kBackupUnit) == runs_backup) {
+          maker_.backup_keys(host) = newest;
           Put(host, maker_.Make(host));
         }
       }

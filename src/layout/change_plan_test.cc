@@ -39,7 +39,6 @@ class ChangePlanTest : public testing::Test {
       exchange_.bundles[host.name] = maker.Make(host);
       live_.serving.insert(host.name);
     }
-    exchange_.shared[kBundledBackupKey] = exchange_.bundles["192.0.2.1"].files[kBundledBackupKey];
     for (const PlannedCluster& cluster : applied_.clusters) {
       List(applied_, cluster.name);
     }
@@ -213,6 +212,39 @@ TEST_F(ChangePlanTest, EverySecretIsReplacedWhereverTheChangeIsInterrupted) {
   }
 }
 
+TEST_F(ChangePlanTest, ABackupGetsItsNewKeyLastAndKeepsTheOldOnes) {
+  Edit("# standby", "backup = { store = '/srv/a', host = '192.0.2.1' }\nstandby");
+  Apply(1'000);
+  const std::string first = exchange_.NewestBackupKeys().bytes;
+  Edit("backup = 1", "backup = 2");
+  const std::vector<ChangeStep> steps = Plan().value();
+  ASSERT_EQ(steps.size(), 10);
+  EXPECT_EQ(steps.back().Text(), "192.0.2.1: write backup.key; restart lockstep-backup");
+
+  // The change is interrupted, and a host dies.
+  std::for_each_n(steps.begin(), 2, [this](const ChangeStep& step) { Take(step); });
+  const std::string second = exchange_.NewestBackupKeys().bytes;
+  EXPECT_EQ(second.substr(32), first);
+  Edit("192.0.2.6", "192.0.2.50");
+  Apply(7);
+  for (const auto& [host, bundle] : exchange_.bundles) {
+    EXPECT_TRUE(!bundle.HasNode() || bundle.files.at(kBundledBackupKey) == second) << host;
+  }
+  Edit("backup = 2", "backup = 1");
+  EXPECT_THAT(Refusal(), HasSubstr("cannot fall"));
+}
+
+TEST_F(ChangePlanTest, TheBackupKeyOutlastsAPauseOfEncryption) {
+  const std::string keys = exchange_.NewestBackupKeys().bytes;
+  Edit("edges", "encrypt_backups = false\nedges");
+  Apply(1'000);
+  Edit("backup = 1", "backup = 2");
+  EXPECT_THAT(Refusal(), HasSubstr("no backup uses a key"));
+  Edit("encrypt_backups = false", "");
+  Apply(1'000);
+  EXPECT_EQ(exchange_.bundles["192.0.2.1"].files[kBundledBackupKey].substr(32), keys);
+}
+
 TEST_F(ChangePlanTest, AServicesOldKeyIsRevokedOnceEveryHostHasTheNewOne) {
   exchange_.service_keys["coordinator"] = {"user", "7", "old", "old secret"};
   Apply(1'000);
@@ -275,25 +307,25 @@ TEST_F(ChangePlanTest, AMistakeNamesItsLine) {
            {"192.0.2.10", "edge.example.com", ":3: the nodes know an edge by its IP address"},
            {"192.0.2.254", "prometheus", ":4: 'prometheus' is not an IP address"},
            {"feed = 1", "feed = 'new'", ":9: feed must be a whole number"},
-           {"name = \"A\"", "name = \"Z\"", ":30: there is no cluster A"},
+           {"name = \"A\"", "name = \"Z\"", ":31: there is no cluster A"},
            {"# standby", "settings.engine.max_orders = 'many'\n#",
-            ":16: engine.max_orders must be"},
-           {"# standby", "settings.engin.max_orders = 5\n#", ":16: there is no section [engin]"},
-           {"# standby", "settings.auth.service = 'x'\n#", ":16: auth.service follows from"},
-           {"# standby", "offsite_store = '/mnt/a'\n#", ":13: payments would wait"},
-           {"# backup", "backup", ":17: s3.env"},
-           {"192.0.2.5", "192.0.2.1", ":21: the host 192.0.2.1 appears twice"},
-           {"192.0.2.5", "a b", ":21: "},
-           {", \"192.0.2.6\"", "", ":19: a cluster needs 3 or 5 hosts"},
-           {"\"192.0.2.6\"", "\"192.0.2.6\", 'x', 'y'", ":19: the number of members cannot change"},
-           {"\"192.0.2.5\", \"192.0.2.6\"", "'x', 'y'", ":19: replacing 2 of 3 members"},
+            ":17: engine.max_orders must be"},
+           {"# standby", "settings.engin.max_orders = 5\n#", ":17: there is no section [engin]"},
+           {"# standby", "settings.auth.service = 'x'\n#", ":17: auth.service follows from"},
+           {"# standby", "offsite_store = '/mnt/a'\n#", ":14: payments would wait"},
+           {"# backup", "backup", ":18: s3.env"},
+           {"192.0.2.5", "192.0.2.1", ":22: the host 192.0.2.1 appears twice"},
+           {"192.0.2.5", "a b", ":22: "},
+           {", \"192.0.2.6\"", "", ":20: a cluster needs 3 or 5 hosts"},
+           {"\"192.0.2.6\"", "\"192.0.2.6\", 'x', 'y'", ":20: the number of members cannot change"},
+           {"\"192.0.2.5\", \"192.0.2.6\"", "'x', 'y'", ":20: replacing 2 of 3 members"},
            {"\"192.0.2.5\", \"192.0.2.6\"", "'192.0.2.6', '192.0.2.5'",
-            ":21: 192.0.2.6 is member 2 of B"},
-           {"taker_fee = 0.001", "taker_fee = '0.1%'", ":27: a fee must be a fraction"},
+            ":22: 192.0.2.6 is member 2 of B"},
+           {"taker_fee = 0.001", "taker_fee = '0.1%'", ":28: a fee must be a fraction"},
            {"price_scale = 2", "price_scale = 3",
-            ":27: these terms count only when a market opens"},
-           {"cluster = \"C\"", "cluster = \"B\"", ":45: a contract cannot migrate"},
-           {"bybit:BTCUSDT", "bybit:$(reboot)", ":56: source may have only"},
+            ":28: these terms count only when a market opens"},
+           {"cluster = \"C\"", "cluster = \"B\"", ":46: a contract cannot migrate"},
+           {"bybit:BTCUSDT", "bybit:$(reboot)", ":57: source may have only"},
        }) {
     const std::string before = text_;
     Edit(from, to);

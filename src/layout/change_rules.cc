@@ -9,8 +9,10 @@
 #include <string>
 #include <vector>
 
+#include "auth/crypto/master_key.h"
 #include "base/status.h"
 #include "layout/bundle_maker.h"
+#include "layout/exchange_directory.h"
 #include "layout/host_bundle.h"
 #include "layout/layout.h"
 #include "layout/live_state.h"
@@ -64,6 +66,26 @@ Status CheckPermanentChoices(const Change& change) {
                                       "services = {}",
                                       name, key.generation));
     }
+  }
+  return Status::Ok();
+}
+
+Status CheckBackupKeys(const Change& change) {
+  const auto& [layout, applied, exchange] = change;
+  const BackupKeys keys = exchange.NewestBackupKeys();
+  if (layout.secrets.backup < keys.generation) {
+    return RefuseChange(
+        layout.secrets_where,
+        fmt::format("the numbers in [secrets] cannot fall: the hosts have backup = {}",
+                    keys.generation));
+  }
+  if (layout.secrets.backup > applied.secrets.backup && !layout.encrypts_backups) {
+    return RefuseChange(layout.secrets_where, "no backup uses a key while encrypt_backups = false");
+  }
+  if (layout.secrets.backup > keys.generation &&
+      keys.bytes.size() >= MasterKey::kMaxKeysInFile * MasterKey::kBytes) {
+    return RefuseChange(layout.secrets_where,
+                        fmt::format("backup.key holds at most {} keys", MasterKey::kMaxKeysInFile));
   }
   return Status::Ok();
 }
@@ -136,6 +158,7 @@ Status CheckHost(const Change& change, const PlannedHost& host) {
 
 Status CheckChange(const Change& change) {
   LOCKSTEP_RETURN_IF_ERROR(CheckPermanentChoices(change));
+  LOCKSTEP_RETURN_IF_ERROR(CheckBackupKeys(change));
   for (const PlannedCluster& cluster : change.layout.clusters) {
     LOCKSTEP_RETURN_IF_ERROR(CheckCluster(change, cluster));
   }

@@ -25,6 +25,17 @@ const ServiceKey* ExchangeDirectory::FindServiceKey(const std::string& name,
   return key == service_keys.end() || key->second.generation < generation ? nullptr : &key->second;
 }
 
+BackupKeys ExchangeDirectory::NewestBackupKeys() const {
+  BackupKeys newest;
+  for (const auto& [host, bundle] : bundles) {
+    if (const auto keys = bundle.files.find(kBundledBackupKey);
+        keys != bundle.files.end() && keys->second.size() > newest.bytes.size()) {
+      newest = {.bytes = keys->second, .generation = bundle.secrets.backup};
+    }
+  }
+  return newest;
+}
+
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
   const auto certificate = ReadTextFile(directory + "/ca.pem");
   const auto key = ReadTextFile(directory + "/ca.key");
@@ -45,12 +56,16 @@ Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
     return Error(StatusCode::kInvalidArgument, directory + " has no bundles");
   }
   exchange.id = exchange.bundles.begin()->second.cluster_id;
+  const std::string backup_keys = exchange.NewestBackupKeys().bytes;
+  const auto agrees = [&](const TextsByName::value_type& file) {
+    return file.first == kBundledBackupKey
+               ? backup_keys.ends_with(file.second)
+               : exchange.shared.insert(file).first->second == file.second;
+  };
   for (const auto& [host, bundle] : exchange.bundles) {
     for (const char* name : {kBundledMasterKey, kBundledFirstRecords, kBundledBackupKey}) {
       const auto file = bundle.files.find(name);
-      if (bundle.cluster_id != exchange.id ||
-          (file != bundle.files.end() &&
-           exchange.shared.insert(*file).first->second != file->second)) {
+      if (bundle.cluster_id != exchange.id || (file != bundle.files.end() && !agrees(*file))) {
         return Error(
             StatusCode::kInvalidArgument,
             directory + "/" + host + " belongs to another exchange, or has another " + name);

@@ -30,10 +30,16 @@ struct ServiceKey {
   bool has_predecessors = false;  // the user's older keys may still work
 };
 
+// The contents of backup.key: the newest key, and then the earlier ones.
+struct BackupKeys {
+  std::string bytes;  // empty: backups have never been encrypted
+  std::int64_t generation = 1;
+};
+
 struct ExchangeDirectory {
   std::string id;
   PemPair authority;
-  // What a new host gets: the backup key, and the Auth service's first files.
+  // What a new host gets: the Auth service's first files.
   TextsByName shared;
   std::map<std::string, ServiceKey> service_keys;  // by name
   BundlesByHost bundles;
@@ -41,6 +47,8 @@ struct ExchangeDirectory {
   // Returns null if the key must be created, or be replaced to reach that generation.
   [[nodiscard]] const ServiceKey* FindServiceKey(const std::string& name,
                                                  std::int64_t generation) const;
+  // During a rotation, only some hosts have them.
+  [[nodiscard]] BackupKeys NewestBackupKeys() const;
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);

@@ -93,7 +93,7 @@ std::vector<BundleFile> HostBundle::Placements() const {
     put(kBundledSettings, kInstalledSettings, {kNodeUnit, kBackupUnit});
     put("key.pem", "key.pem", {}, kNodeUser);
     put(kBundledFeedSecret, "feed.secret", {kNodeUnit, kBackupUnit}, kNodeUser);
-    put(kBundledBackupKey, "backup.key", {}, kNodeUser);
+    put(kBundledBackupKey, "backup.key", {kBackupUnit}, kNodeUser);
     put(kBundledTunnel, "/etc/wireguard/lockstep.conf", {}, "root");
     put("firewall.nft", kInstalledFirewall);
     put("find-peers.sh", "find-peers.sh", {"lockstep-peers"});
@@ -154,6 +154,7 @@ Status WriteBundle(const HostBundle& bundle, const std::string& directory) {
                           {"certificates", std::to_string(bundle.secrets.certificates)},
                           {"wireguard", std::to_string(bundle.secrets.wireguard)},
                           {"feed", std::to_string(bundle.secrets.feed)},
+                          {"backup", std::to_string(bundle.secrets.backup)},
                           {"feed-stage", std::to_string(bundle.feed_stage)}};
   for (const char* name : kChecksummedFiles) {
     if (bundle.files.contains(name)) {
@@ -196,7 +197,8 @@ Result<HostBundle> ReadBundle(const std::string& directory) {
                     .cluster = manifest["name"],
                     .secrets = {.certificates = generation("certificates"),
                                 .wireguard = generation("wireguard"),
-                                .feed = generation("feed")},
+                                .feed = generation("feed"),
+                                .backup = generation("backup")},
                     .feed_stage = LeadingNumber<std::int64_t>(manifest["feed-stage"])};
   for (const std::string_view listed : names) {
     const std::string name(listed);

@@ -107,6 +107,7 @@ struct Generations {
   std::int64_t certificates = 1;
   std::int64_t wireguard = 1;
   std::int64_t feed = 1;
+  std::int64_t backup = 1;
 };
 
 struct Layout {

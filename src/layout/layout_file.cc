@@ -91,10 +91,11 @@ void ReadExchange(const TableReader& top, Layout& layout) {
   }
   layout.secrets_where = top.Where("secrets");
   for (const TableReader& secrets :
-       top.Tables("secrets", {"certificates", "wireguard", "feed", "services"})) {
+       top.Tables("secrets", {"certificates", "wireguard", "feed", "backup", "services"})) {
     layout.secrets = {.certificates = secrets.Number("certificates", 1, INT32_MAX),
                       .wireguard = secrets.Number("wireguard", 1, INT32_MAX),
-                      .feed = secrets.Number("feed", 1, INT32_MAX)};
+                      .feed = secrets.Number("feed", 1, INT32_MAX),
+                      .backup = secrets.Number("backup", 1, INT32_MAX)};
     layout.service_keys_generation = secrets.Number("services", 1, INT32_MAX);
   }
 }

@@ -160,7 +160,7 @@ def test_a_layout_as_word_saves_it_gives_each_host_only_its_own_secrets(tmp_path
     before = files_in(tmp_path / "cluster")
     (tmp_path / "layout.toml").write_text(text.replace('"192.0.2.5", "192.0.2.6"', '"b2", "b3"'))
     done = lockstep(tmp_path, "cluster apply layout.toml --ssh false")
-    assert (done.returncode, files_in(tmp_path / "cluster")) == (2, before) and "layout.toml:19: replacing 2 of 3" in done.stderr
+    assert (done.returncode, files_in(tmp_path / "cluster")) == (2, before) and "layout.toml:20: replacing 2 of 3" in done.stderr
 
 
 def test_five_hosts_with_options(tmp_path):

@@ -218,6 +218,28 @@ def test_an_encrypted_store_needs_its_key(cluster, store, finished_backup, tmp_p
     assert "cannot be decrypted" in store.run("verify", *key, code=1)
 
 
+def test_a_store_keeps_its_older_objects_when_its_key_is_replaced(cluster, store, tmp_path):
+    old, new, both = (tmp_path / name for name in ("old", "new", "both"))
+    for path in (old, new):
+        lockstep("auth", "feed-secret", path)
+    both.touch(0o600)
+    both.write_bytes(new.read_bytes() + old.read_bytes())
+    with store.backup(cluster, "--key", old) as process:
+        await_base(process)
+        store.await_log(cluster)
+    before = set(segments(store))
+    with store.backup(cluster, "--key", both):
+        for _ in range(2):
+            store.await_log(cluster)
+    store.run("verify", "--key", both)
+    store.run("restore", "seed", "--key", both)
+    assert "a newer one" in store.run("verify", "--key", old, code=2)
+    assert "a newer one" in store.run("backup", "--config", cluster.data / "node0.toml", "--key", old, code=2)
+    # The new key alone reads exactly the new segments, so the old key did not seal them.
+    unreadable = store.run("verify", "--key", new, code=1)
+    assert {path for path in segments(store) if f"{path.name}: it cannot be decrypted" in unreadable} == before != set(segments(store))
+
+
 def test_a_store_that_cannot_be_read_back_is_reported(cluster, s3, proxy, tmp_path):
     store = Store(f"s3://{BUCKET}/unreadable", tmp_path, s3.environment(proxy.server_port))
     with store.backup(cluster, "--check-every", "100ms") as process:

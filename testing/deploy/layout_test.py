@@ -53,12 +53,27 @@ class ChangingSite(Site):
         for number, (trader, asset) in enumerate(deposits, 1):
             self.admin(f"deposit {trader.account} {asset} {10**7 if asset == 'USDT' else 100} --source 1 --number {number}")
 
-    def apply_under_load(self, what):
+    def rotate_auth_keys(self):
+        """Follows "Rotate the master key" in docs/auth.md."""
+        auth = "env $(cat /etc/lockstep/auth-home.env) lockstep auth --data /var/lib/lockstep-auth"
+        self.operator.run("lockstep auth feed-secret master.key.next")
+        for host in self.members:
+            self.operator.run(f"scp master.key.next root@{host.address}:/var/lib/lockstep-auth")
+            host.run("chown lockstep-auth /var/lib/lockstep-auth/master.key.next")
+        for host in self.members:
+            host.run("systemctl restart lockstep-auth")
+            self.log_in(host)
+        for host in self.members:
+            host.run(f"{auth} rotate-master-key")
+            self.operator.run(f"cp master.key.next cluster/{host.address}/auth-master.key")
+        self.members[0].run(f"{auth} rotate-token-key")
+
+    def apply_under_load(self, what, change=None):
         for trader in (self.buyer, self.seller):
             trader.log_in()
         began = time.monotonic()
         with Load(self.buyer, self.seller, dict.fromkeys(self.MARKETS, 60000)) as load:
-            self.apply()
+            (change or self.apply)()
         orders, longest_s = sum(map(len, load.acknowledged.values())), max(load.longest_s.values())
         print(f"{what}: {time.monotonic() - began:.0f} s, {orders} orders, longest wait {longest_s:.2f} s", flush=True)
         self.assertEqual((load.failures, load.lost_orders()), ([], []))
@@ -90,7 +105,7 @@ class WholeExchange(ChangingSite):
         subprocess.run(["node", ROOT / "web/test/log_in.ts", f"https://{self.EDGE}", "alice", PASSWORD], env=os.environ | {"CHROMIUM": chromium}, check=True)
 
     def secrets(self):
-        return [self.hosts[number].run("cd /etc/lockstep; wg show lockstep public-key; sha256sum key.pem feed.secret").splitlines() for number in (1, 4, 9)]
+        return [self.hosts[number].run("cd /etc/lockstep; wg show lockstep public-key; sha256sum key.pem feed.secret backup.key").splitlines() for number in (1, 4, 9)]
 
     def test_it_is_built_and_changed_while_it_trades(self):
         self.build()
@@ -120,7 +135,7 @@ class WholeExchange(ChangingSite):
         self.operator.run("cp cluster/service-keys/coordinator old-key")
         old_key = "env $(cat old-key) lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 symbol list --cluster A"
         self.operator.run(old_key)
-        for name in ("certificates", "wireguard", "feed", "services"):
+        for name in ("certificates", "wireguard", "feed", "services", "backup"):
             self.edit(f"{name} = 1", f"{name} = 2")
             self.apply_under_load(f"{name}: rotated")
         self.assertEqual([line for old, new in zip(before, self.secrets(), strict=True) for line in old if line in new], [])
@@ -170,13 +185,16 @@ class TakenOver(ChangingSite):
         standby.boot()
         wait_until(lambda: "settled" in self.operator.attempt("lockstep cluster smoke-test").stdout, standby.journal)
         self.open_accounts(("USDT", "BTC"))
-        self.new_host(50).run(name)
+        self.apply_under_load("the master key and the token key are rotated", self.rotate_auth_keys)
+        (successor := self.new_host(50)).run(name)
         self.members[0].destroy()
         self.edit("192.0.2.1", "192.0.2.50")
-        self.edit("[[clusters]]", "[secrets]\ncertificates = 2\nwireguard = 2\nfeed = 2\nservices = 2\n[[clusters]]")
+        self.edit("[[clusters]]", "[secrets]\ncertificates = 2\nwireguard = 2\nfeed = 2\nservices = 2\nbackup = 2\n[[clusters]]")
         self.apply_under_load("a dead host of the home cluster is replaced, and every secret rotated")
         self.assertIn("settled", self.operator.run("lockstep cluster smoke-test"))
+        self.log_in(successor)
         late.run("lockstep cluster store verify /srv/backup --config /etc/lockstep/node.toml")
+        self.assertIn("a newer one", late.run("umask 77; tail -c 32 /etc/lockstep/backup.key >old; lockstep cluster store verify /srv/backup --key old", code=2))
 
 
 if __name__ == "__main__":

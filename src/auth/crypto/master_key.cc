@@ -3,18 +3,28 @@
 #include <fcntl.h>
 #include <sodium.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <memory>
 #include <new>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "auth/crypto/hmac.h"
 #include "auth/crypto/private_file.h"
 #include "base/hex.h"
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
+#include "base/status.h"
 #include "base/strings.h"
 
 namespace lockstep {
@@ -99,11 +109,24 @@ Result<MasterKey> MasterKey::LoadOrCreate(const std::string& path) {
   return key;
 }
 
-Result<MasterKey> MasterKey::Load(const std::string& path) { return Read(path, false); }
+Result<MasterKey> MasterKey::Load(const std::string& path) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, Read(path, 1));
+  return std::move(keys.front());
+}
 
-Result<MasterKey> MasterKey::LoadShared(const std::string& path) { return Read(path, true); }
+Result<MasterKey> MasterKey::LoadShared(const std::string& path) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, Read(path, 2));
+  if (keys.size() == 2) {
+    keys.front().second_ = std::make_unique<MasterKey>(std::move(keys.back()));
+  }
+  return std::move(keys.front());
+}
 
-Result<MasterKey> MasterKey::Read(const std::string& path, bool may_have_second) {
+Result<std::vector<MasterKey>> MasterKey::LoadAll(const std::string& path) {
+  return Read(path, kMaxKeysInFile);
+}
+
+Result<std::vector<MasterKey>> MasterKey::Read(const std::string& path, std::size_t max_keys) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   struct stat about{};
   if (fstat(file.get(), &about) != 0) {
@@ -116,17 +139,20 @@ Result<MasterKey> MasterKey::Read(const std::string& path, bool may_have_second)
                  path + " must be readable by its owner only: run `chmod " +
                      (is_given_by_root ? "640 " : "600 ") + ShellWord(path) + "`");
   }
-  // Read directly into the locked page, so that no other copy of the key exists in memory.
-  MasterKey key;
-  LOCKSTEP_ASSIGN_OR_RETURN(auto got, ReadAt(file.get(), path, key.Writable(), 0));
-  if (may_have_second && std::cmp_equal(about.st_size, 2 * kBytes)) {
-    key.second_ = std::make_unique<MasterKey>(MasterKey());
-    LOCKSTEP_ASSIGN_OR_RETURN(got, ReadAt(file.get(), path, key.second_->Writable(), kBytes));
+  const auto size = static_cast<std::size_t>(about.st_size);
+  std::vector<MasterKey> keys;
+  std::size_t read = 0;
+  while (keys.size() < std::min(size / kBytes, max_keys)) {
+    // Read directly into the locked page, so that no other copy of the key exists in memory.
+    keys.push_back(MasterKey());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, keys.back().Writable(),
+                                                     static_cast<std::int64_t>(read)));
+    read += got;
   }
-  if ((key.second_ == nullptr && std::cmp_not_equal(about.st_size, kBytes)) || got != kBytes) {
+  if (keys.empty() || read != size) {
     return Error(StatusCode::kInvalidArgument, path + " is not a key file of 32 bytes");
   }
-  return key;
+  return keys;
 }
 
 }  // namespace lockstep

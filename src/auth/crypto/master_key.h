@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/status.h"
 
@@ -19,12 +20,15 @@ namespace lockstep {
 class MasterKey {
  public:
   static constexpr std::size_t kBytes = 32;
+  static constexpr std::size_t kMaxKeysInFile = 1000;
 
   // kNotFound; kInvalidArgument: other users may read the file, or it is not a key file; kIoError.
   static Result<MasterKey> Load(const std::string& path);
   // Like Load, for a secret that several processes share. During a rotation its file has two keys:
   // a process sends with the first, and accepts both.
   static Result<MasterKey> LoadShared(const std::string& path);
+  // Like Load, for a file with one key after another. The result is not empty.
+  static Result<std::vector<MasterKey>> LoadAll(const std::string& path);
   // Like Load, but creates the file if it does not exist.
   static Result<MasterKey> LoadOrCreate(const std::string& path);
   // Parses 64 hexadecimal digits, for example from an environment variable. kInvalidArgument.
@@ -50,7 +54,7 @@ class MasterKey {
 
  private:
   MasterKey();
-  static Result<MasterKey> Read(const std::string& path, bool may_have_second);
+  static Result<std::vector<MasterKey>> Read(const std::string& path, std::size_t max_keys);
   [[nodiscard]] std::span<std::byte> Writable() { return {key_, kBytes}; }
 
   std::byte* key_ = nullptr;  // from sodium_malloc

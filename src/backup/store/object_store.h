@@ -30,8 +30,8 @@ class ObjectStore {
 
   // Opens the same store for another thread.
   [[nodiscard]] virtual std::unique_ptr<ObjectStore> Clone() const = 0;
-  // Identifies the key with which this process encrypts objects; empty: it has none.
-  [[nodiscard]] virtual std::string key_id() const { return {}; }
+  // Identifies the keys with which this process decrypts objects. It encrypts with the first.
+  [[nodiscard]] virtual std::vector<std::string> KeyIds() const { return {}; }
 };
 
 struct StoreAccess {

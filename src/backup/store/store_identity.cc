@@ -1,8 +1,13 @@
 #include "backup/store/store_identity.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <expected>
+#include <string>
+#include <vector>
 
+#include "backup/store/object_store.h"
+#include "base/status.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
@@ -37,6 +42,27 @@ Result<StoreIdentity> ReadStoreIdentity(ObjectStore& store) {
       });
 }
 
+std::string StoreIdentityText(const ObjectStore& store, const std::string& cluster_id) {
+  const std::vector<std::string> key_ids = store.KeyIds();
+  return JsonObject([&](JsonWriter& json) {
+    json.Field("version", key_ids.empty() ? kPlainStoreVersion : kEncryptedStoreVersion);
+    json.Field("clusterId", cluster_id);
+    if (!key_ids.empty()) {
+      json.Field("keyId", key_ids.front());
+    }
+  });
+}
+
+Status CheckStoreKey(const StoreIdentity& identity, const std::vector<std::string>& key_ids) {
+  if (identity.key_id.empty() || std::ranges::count(key_ids, identity.key_id) != 0) {
+    return Status::Ok();
+  }
+  return {StatusCode::kInvalidArgument,
+          key_ids.empty()
+              ? "the store is encrypted: name its key in --key, or in a node's backup_key"
+              : "the store is encrypted with another key, or with a newer one"};
+}
+
 Status CreateStore(ObjectStore& store, const std::string& cluster_id) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, store.List());
   for (const std::string& key : keys) {
@@ -45,15 +71,7 @@ Status CreateStore(ObjectStore& store, const std::string& cluster_id) {
               "the location is neither empty nor a backup store: it holds " + key};
     }
   }
-  const std::string key_id = store.key_id();
-  return store.PutIfAbsent(
-      kStoreIdentityKey, JsonObject([&](JsonWriter& json) {
-        json.Field("version", key_id.empty() ? kPlainStoreVersion : kEncryptedStoreVersion);
-        json.Field("clusterId", cluster_id);
-        if (!key_id.empty()) {
-          json.Field("keyId", key_id);
-        }
-      }));
+  return store.PutIfAbsent(kStoreIdentityKey, StoreIdentityText(store, cluster_id));
 }
 
 }  // namespace
@@ -65,12 +83,7 @@ Result<std::string> ReadStoreCluster(ObjectStore& store) {
 
 Result<bool> IsStoreEncrypted(ObjectStore& store) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto identity, ReadStoreIdentity(store));
-  if (!identity.key_id.empty() && identity.key_id != store.key_id()) {
-    return Error(StatusCode::kInvalidArgument,
-                 store.key_id().empty()
-                     ? "the store is encrypted: name its key in --key, or in a node's backup_key"
-                     : "the store is encrypted with another key");
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckStoreKey(identity, store.KeyIds()));
   return !identity.key_id.empty();
 }
 
@@ -91,12 +104,18 @@ Status ClaimStore(ObjectStore& store, const std::string& cluster_id) {
     status = CheckStoreCluster(store, cluster_id);  // another cluster's backup may have been first
   }
   LOCKSTEP_RETURN_IF_ERROR(status);
-  LOCKSTEP_ASSIGN_OR_RETURN(const bool is_encrypted, IsStoreEncrypted(store));
-  if (!is_encrypted && !store.key_id().empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto identity, ReadStoreIdentity(store));
+  const std::vector<std::string> key_ids = store.KeyIds();
+  LOCKSTEP_RETURN_IF_ERROR(CheckStoreKey(identity, key_ids));
+  if (key_ids.empty() || key_ids.front() == identity.key_id) {
+    return Status::Ok();
+  }
+  if (identity.key_id.empty()) {
     return {StatusCode::kInvalidArgument,
             "the store is not encrypted; a backup with a key needs a new store"};
   }
-  return Status::Ok();
+  // Otherwise a reader with an outdated key file would take the new objects for damage.
+  return store.Put(kStoreIdentityKey, StoreIdentityText(store, cluster_id));
 }
 
 Status FenceStore(ObjectStore& store) {
