@@ -44,6 +44,11 @@ def create_key(address, token):
     return requests.post(f"http://{address}/auth/v1/key", json={"permissions": ["READ", "TRADE"]}, headers={"Authorization": f"Bearer {token}"}, timeout=TIMEOUT_S)
 
 
+def status_after_hold(request):
+    """The node and the Auth service each end their own hold."""
+    return wait_until(lambda: (status := request().status_code) != 503 and status, "the repair")
+
+
 def test_a_revived_key_gets_in_on_no_port(tmp_path):
     with BundledExchange(tmp_path, 1) as site:
         site.open()
@@ -80,10 +85,8 @@ def test_a_revived_key_gets_in_on_no_port(tmp_path):
         assert ON_HOLD in create_key(home.address("auth"), alice.token).text
 
         peer.start("node")
-        statuses = set()
-        wait_until(lambda: statuses.add(send(node, key, "GET", "/api/v3/account").status_code) or statuses - {503}, "the repair")
-        assert statuses - {503} == {401}
-        assert create_key(home.address("auth"), alice.token).status_code == 401
+        assert status_after_hold(lambda: send(node, key, "GET", "/api/v3/account")) == 401
+        assert status_after_hold(lambda: create_key(home.address("auth"), alice.token)) == 401
         bob.log_in()
         bob.balances()
         site.admin(f"account disable {alice.account}")

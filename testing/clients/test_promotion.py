@@ -351,11 +351,12 @@ def test_a_planned_switch_to_three_members_loses_nothing(sites):
     assert sites.start_standby().wait(TIMEOUT_S) == 2  # alone, it would be a second cluster
 
     start_three_from_seed(sites, seed)
+    # The last member to start may call another election, which ends all FIX sessions.
+    wait_until(lambda: all(sites.serves(member) and (sites.data / f"node{member}/predecessor-fence").exists() for member in (1, 2)), TIMEOUT_S)
     sites.await_order(sites.standby_address)
     assert ids_of(accepted).items() <= sites.orders_at(sites.standby_address).items()
     check_a_fix_session_continues(fix, sites.await_fix_port())
     Custody(sites.standby_address, sites.keys).withdraw()
-    wait_until(lambda: all(sites.serves(member) and (sites.data / f"node{member}/predecessor-fence").exists() for member in (1, 2)), TIMEOUT_S)
     assert sites.timeline()["cause"] == "NONE"
 
     # The same seed is now a rollback.
