@@ -53,20 +53,20 @@ class ChangingSite(Site):
         for number, (trader, asset) in enumerate(deposits, 1):
             self.admin(f"deposit {trader.account} {asset} {10**7 if asset == 'USDT' else 100} --source 1 --number {number}")
 
-    def rotate_auth_keys(self):
-        """Follows "Rotate the master key" in docs/auth.md."""
+    def rotate_auth_keys(self, hosts):
+        """Follows "Rotate the master key" in docs/auth.md, on the hosts of the Auth service."""
         auth = "env $(cat /etc/lockstep/auth-home.env) lockstep auth --data /var/lib/lockstep-auth"
         self.operator.run("lockstep auth feed-secret master.key.next")
-        for host in self.members:
+        for host in hosts:
             self.operator.run(f"scp master.key.next root@{host.address}:/var/lib/lockstep-auth")
             host.run("chown lockstep-auth /var/lib/lockstep-auth/master.key.next")
-        for host in self.members:
+        for host in hosts:
             host.run("systemctl restart lockstep-auth")
-            self.log_in(host)
-        for host in self.members:
+            self.log_in(hosts[0])
+        for host in hosts:
             host.run(f"{auth} rotate-master-key")
-            self.operator.run(f"cp master.key.next cluster/{host.address}/auth-master.key")
-        self.members[0].run(f"{auth} rotate-token-key")
+        self.operator.run("for key in cluster/*/auth-master.key; do cp master.key.next $key; done")
+        hosts[0].run(f"{auth} rotate-token-key")
 
     def apply_under_load(self, what, change=None):
         for trader in (self.buyer, self.seller):
@@ -185,7 +185,7 @@ class TakenOver(ChangingSite):
         standby.boot()
         wait_until(lambda: "settled" in self.operator.attempt("lockstep cluster smoke-test").stdout, standby.journal)
         self.open_accounts(("USDT", "BTC"))
-        self.apply_under_load("the master key and the token key are rotated", self.rotate_auth_keys)
+        self.apply_under_load("the master key and the token key are rotated", lambda: self.rotate_auth_keys([*self.members, standby]))
         (successor := self.new_host(50)).run(name)
         self.members[0].destroy()
         self.edit("192.0.2.1", "192.0.2.50")
