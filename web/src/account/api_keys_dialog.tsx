@@ -7,7 +7,7 @@ import { useResource } from "../common/resource.ts";
 import { guestPassword } from "./guest.ts";
 import { CodeField, NEEDS_OTP_CODES, NO_RESPONSE_CODES, RejectionMessage } from "./login_dialog.tsx";
 import { tLogin } from "./login_texts.ts";
-import type { Rejection, Session } from "./session.ts";
+import { plainCode, type Rejection, type Session } from "./session.ts";
 
 interface ApiKey {
   apiKey: string;
@@ -46,7 +46,7 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
     keys.reload();
   };
   const create = (form: FormData) => {
-    const code = String(form.get("code") ?? "");
+    const code = plainCode(String(form.get("code") ?? ""));
     const addresses = String(form.get("addresses"))
       .split(/[\s,]+/)
       .filter(Boolean);

@@ -289,7 +289,7 @@ export function CodeField() {
   return (
     <label>
       {t("code")}
-      <input name="code" autocomplete="one-time-code" inputmode="numeric" required />
+      <input name="code" autocomplete="one-time-code" spellcheck={false} required />
     </label>
   );
 }

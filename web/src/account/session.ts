@@ -48,6 +48,9 @@ async function request<T>(
   }
 }
 
+/** Authenticator apps show a code with a space in the middle. */
+export const plainCode = (typed: string): string => typed.normalize("NFKC").replace(/\s/g, "");
+
 export function register(name: string, password: string): Promise<AuthResult<unknown>> {
   return request("POST", "user", { name, password });
 }
@@ -66,7 +69,8 @@ export class Session {
   }
 
   static async logIn(name: string, password: string, code: string): Promise<AuthResult<Session>> {
-    const response = await request<Tokens>("POST", "login", { name, password, ...(code && { code }) });
+    const secondFactor = code && { code: plainCode(code) };
+    const response = await request<Tokens>("POST", "login", { name, password, ...secondFactor });
     return "body" in response ? { body: new Session(response.body) } : response;
   }
 

@@ -1,6 +1,7 @@
 // The user's password and second factor.
 import { account } from "../account/account.ts";
 import { guestPassword } from "../account/guest.ts";
+import { plainCode } from "../account/session.ts";
 import { type Resource, useResource } from "../common/resource.ts";
 import { explain } from "./errors.ts";
 import type { Fields } from "./form.tsx";
@@ -26,8 +27,7 @@ const storedPassword = () => guestPassword(account.user ?? "");
 
 export const readPassword = (field: Fields): string => storedPassword() ?? field("password");
 
-/** Authenticator apps show a code with a space in the middle. */
-export const readCode = (field: Fields): string => field("code").normalize("NFKC").replace(/\s/g, "");
+export const readCode = (field: Fields): string => plainCode(field("code"));
 
 export function PasswordField() {
   return storedPassword() ? null : (
