@@ -1,8 +1,8 @@
 // Converts between the decimal text that clients see and the internal integers. All such
 // conversions go through these functions.
 //
-// Shape: a number with `scale` decimals (0 to limits::kMaxScale) is an int64 in units of 10^-scale.
-// Text always has exactly eight decimals, because clients compare it as text.
+// Shape: a number with `scale` decimals (0 to limits::kMaxPriceScale) is an int64 in units of
+// 10^-scale. Clients compare text, so it has exactly eight decimals, or `scale` if that is more.
 #pragma once
 
 #include <cstdint>

@@ -12,11 +12,11 @@
 
 namespace lockstep {
 
-// In units of 10^-scale.
+// In units of 10^-scale. Each decimal beyond the eighth divides the bound by ten.
 [[nodiscard]] constexpr std::int64_t DefaultUpperBound(int scale) {
-  return 9'000'000'000 * PowerOfTen(scale);
+  return 9'000'000'000 * PowerOfTen(scale < limits::kMaxScale ? scale : limits::kMaxScale);
 }
-static_assert(DefaultUpperBound(limits::kMaxScale) <= limits::kMaxAmount);
+static_assert(DefaultUpperBound(limits::kMaxPriceScale) <= limits::kMaxAmount);
 
 // Returns the lower bound or step to publish: one unit if it is disabled (0).
 [[nodiscard]] constexpr std::int64_t PublishedMin(std::int64_t bound) {
