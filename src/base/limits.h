@@ -10,8 +10,8 @@ namespace lockstep::limits {
 
 // Decimal places of any asset. Binance's API prints 8.
 inline constexpr int kMaxScale = 8;
-// Decimal places of a spot price, since rules 9; kMaxScale before. The finest ticks of real markets
-// have 10, and a price times a quantity then has at most the 18 decimals that an int64 can divide.
+// Decimal places of a spot price, and how many more than its quote asset a notional may have. The
+// finest ticks of real markets have 10. Before rules 9, both limits were kMaxScale.
 inline constexpr int kMaxPriceScale = 10;
 // Ids that clients see must be exact in a JavaScript double.
 inline constexpr std::uint64_t kMaxClientVisibleId = (std::uint64_t{1} << 53) - 1;

@@ -106,7 +106,7 @@ inline constexpr std::uint32_t kRulesOfOwnSnapshots = 9;
 inline constexpr std::uint32_t kRulesOfUncheckedCanvass = 9;
 // A spot buy order's lock is rounded once, and so is the cost of all its fills.
 inline constexpr std::uint32_t kRulesOfExactLocks = 9;
-// A spot price may have limits::kMaxPriceScale decimals, whatever the other scales are.
+// A spot price may have limits::kMaxPriceScale decimals.
 inline constexpr std::uint32_t kRulesOfFineTicks = 9;
 // A network has its own decimals and addresses, and deposits can be suspended and reversed.
 inline constexpr std::uint32_t kRulesOfNetworks = 9;
