@@ -9,7 +9,7 @@
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
   Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events · 70-79 queries and their responses ·
-  80-99 session and subscription messages of the binary gateway · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
+  80-93 session and subscription messages of the binary gateway · 94-99 listing commands · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="lockstep.sbe" id="7001" version="1" semanticVersion="1.0"
@@ -660,6 +660,20 @@
     <field name="filters" id="6" type="SymbolFilters"/>
     <data name="limits" id="7" type="varString" description="As in CreateSymbol"/>
   </sbe:message>
+  <sbe:message name="RenameAsset" id="94" description="Gives an asset a new name. The asset keeps its former names, so no other asset can take them">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="asset" id="2" type="uint32"/>
+    <field name="reserved" id="3" type="uint32"/>
+    <field name="name" id="4" type="Name16"/>
+  </sbe:message>
+  <sbe:message name="DelistSymbol" id="95" description="Closes a spot symbol and cancels all its orders, at once or at an announced time">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="delistNs" id="2" type="int64" description="Rounded up to a whole second. 0 or a past time: at once"/>
+    <field name="symbol" id="3" type="uint32"/>
+    <field name="relists" id="4" type="uint8" description="1: revoke the symbol's delisting instead, and leave its status as it is"/>
+    <field name="reserved8" id="5" type="uint8"/>
+    <field name="reserved16" id="6" type="uint16"/>
+  </sbe:message>
   <sbe:message name="CreateAccount" id="14">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="newAccount" id="2" type="uint64"/>
@@ -862,16 +876,16 @@
     <field name="orderStatus" id="10" type="OrderStatus"/>
     <field name="cancelReason" id="11" type="uint8" description="For a CancelReplace, the RejectReason for which the old order was not cancelled. 0: the order was cancelled, or no cancel was attempted"/>
   </sbe:message>
-  <sbe:message name="AssetDefinition" id="47" description="Public. The response to CreateAsset; also sent as reference data">
+  <sbe:message name="AssetDefinition" id="47" description="Public. The response to CreateAsset and RenameAsset; also sent as reference data">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="asset" id="3" type="uint32"/>
     <field name="scale" id="4" type="uint8"/>
-    <field name="reserved8" id="5" type="uint8"/>
+    <field name="reserved8" id="5" type="uint8" description="Since rules 9, 1 marks a former name. Reference data has these directly before the asset's current definition"/>
     <field name="reserved16" id="6" type="uint16"/>
     <field name="name" id="7" type="Name16"/>
   </sbe:message>
-  <sbe:message name="SymbolDefinition" id="48" description="Public. The response to CreateSymbol, SetSymbolStatus and SetSymbolRules; also sent as reference data">
+  <sbe:message name="SymbolDefinition" id="48" description="Public. The response to CreateSymbol, SetSymbolStatus, SetSymbolRules and DelistSymbol; also sent as reference data">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -885,7 +899,7 @@
     <field name="reserved8" id="11" type="uint8"/>
     <field name="filters" id="12" type="SymbolFilters"/>
     <field name="name" id="13" type="Name16"/>
-    <data name="limits" id="14" type="varString" description="As in CreateSymbol"/>
+    <data name="limits" id="14" type="varString" description="As in CreateSymbol. Since rules 9, the time of the symbol's delisting (int64) follows the limits, if it has one"/>
   </sbe:message>
   <sbe:message name="AccountDefinition" id="49" description="Private, unsequenced. The response to CreateAccount and SetAccountStatus">
     <field name="header" id="1" type="EventHeader"/>

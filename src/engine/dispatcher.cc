@@ -1,15 +1,33 @@
 #include "engine/dispatcher.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 
+#include "base/event_sink.h"
+#include "base/time_units.h"
 #include "engine/balance_sheet.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
 #include "engine/checks/account_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
 #include "engine/commands/request_priority.h"
+#include "engine/config/engine_limits.h"
+#include "engine/config/fair_limits.h"
+#include "engine/config/pool_sizes.h"
 #include "engine/emergency_halt.h"
+#include "engine/events/reporter.h"
 #include "engine/records/record_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/request_outcome.h"
+#include "engine/timeline/timeline_commands.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
+#include "protocol/shape.h"
 
 namespace lockstep {
 namespace {
@@ -64,7 +82,8 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       sweeps_(parts_.state, parts_.current, parts_.events, parts_.requests, parts_.matcher),
       look_ahead_(parts_.state, parts_.requests, parts_.perpetuals),
       timelines_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
-                 migrations_) {}
+                 migrations_),
+      listings_(parts_.state, parts_.current, parts_.events, parts_.matcher) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
                        std::span<const std::byte> entry) {
@@ -116,6 +135,7 @@ std::int64_t Dispatcher::NextDeadlineNs() const {
   }
   const bool needs_every_second = state.symbols.has_auction() || parts_.perpetuals.is_open();
   return std::min({parts_.requests.NextDeadlineNs(), state.countdowns.NextDeadlineNs(),
+                   std::max(state.symbols.next_delisting_ns(), next_second_ns),
                    needs_every_second ? next_second_ns : INT64_MAX});
 }
 
@@ -135,6 +155,9 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second, std::span<const std::
       ReadMessageHeader(first).template_id == sbe::TimelineStep::sbeTemplateId()) {
     timelines_.StepEarly(first);
   }
+  if (is_new_second) {
+    listings_.OnSecond();
+  }
   sessions_.RunDueWork(previous_second);
   if (runs_risk) {
     parts_.perpetuals.BeginEntry(is_new_second);
@@ -142,6 +165,7 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second, std::span<const std::
   orders_.EndCountdowns();
   if (parts_.state.HasPendingWork()) {
     sweeps_.Continue();
+    listings_.ContinueDelisting();
     parts_.matcher.auctions().ContinueUncrossing();
   }
   if (is_new_second && parts_.state.rules() >= kRulesOfAuctions) {
@@ -165,7 +189,7 @@ RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
   }
   const RejectReason reason = admin_.SetSymbolStatus(command);
   if (reason == RejectReason::NONE) {
-    timelines_.ForgetClosure(parts_.current.context.symbol_id);
+    ForgetClosure(state, parts_.current.context.symbol_id);
   }
   ResumeTimedWork(state);
   return reason;
@@ -410,6 +434,10 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
       return SetSymbolStatus(command);
     case sbe::SetSymbolRules::sbeTemplateId():
       return admin_.SetSymbolRules(command);
+    case sbe::RenameAsset::sbeTemplateId():
+      return listings_.RenameAsset(command);
+    case sbe::DelistSymbol::sbeTemplateId():
+      return listings_.DelistSymbol(command);
     case sbe::CommitRecords::sbeTemplateId():
       return CommitRecords(parts_.state, command);
     case sbe::CreateAccount::sbeTemplateId():

@@ -11,6 +11,7 @@
 #include "engine/commands/cancel_sweeps.h"
 #include "engine/commands/custody_commands.h"
 #include "engine/commands/house_commands.h"
+#include "engine/commands/listing_commands.h"
 #include "engine/commands/order_commands.h"
 #include "engine/commands/perpetual_commands.h"
 #include "engine/commands/session_steps.h"
@@ -44,7 +45,7 @@ class Dispatcher {
   [[nodiscard]] bool is_outgrown() const { return is_outgrown_; }
 
  private:
-  // Runs the work that time or an earlier entry has left: sessions, risk, countdowns, cancels,
+  // Runs the work that time or an earlier entry has left: delistings, sessions, risk, countdowns, cancels,
   // auctions and stops.
   [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second,
                                     std::span<const std::byte> entry);
@@ -92,6 +93,7 @@ class Dispatcher {
   RequestOutcome unremembered_{};  // takes the outcome of a request that has no slot
   bool is_outgrown_ = false;
   TimelineCommands timelines_;
+  ListingCommands listings_;
 };
 
 }  // namespace lockstep

@@ -1,19 +1,35 @@
 #include "engine/queries.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "engine/account_queries.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/custody_queries.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
 #include "engine/events/session_reporter.h"
 #include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/ledger.h"
+#include "engine/state/migration_table.h"
 #include "engine/state/order_visits.h"
+#include "engine/state/transfer_table.h"
 #include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/BookAction.h"
+#include "protocol/entry.h"
+#include "protocol/query_kind.h"
+#include "protocol/shape.h"
 
 namespace lockstep {
 namespace {
@@ -243,14 +259,20 @@ QuerySummary Queries::QueryTransfers(std::string_view cluster, std::uint64_t aft
 std::uint32_t Queries::WriteDefinitions() {
   const AssetTable& assets = state_.assets;
   const AccountProfileTable& profiles = state_.profiles;
+  std::uint32_t count = assets.count() + state_.symbols.count();
   for (std::uint32_t asset = assets.NextById(0); asset != 0; asset = assets.NextById(asset)) {
+    for (const AssetName& name : assets.FormerNames(asset)) {
+      Asset former = assets[asset];
+      std::ranges::copy(name, former.name);
+      events_.WriteAssetDefinition(former, true);
+      ++count;
+    }
     events_.WriteAssetDefinition(assets[asset]);
   }
   for (const SymbolSlot symbol : state_.symbols.by_id()) {
     reporter_.WriteDefinition(state_.symbols[symbol]);
   }
-  std::uint32_t count =
-      assets.count() + state_.symbols.count() + parts_.perpetuals.WriteDefinitions();
+  count += parts_.perpetuals.WriteDefinitions();
   for (std::uint32_t tier = 1; tier <= AccountProfileTable::kTiers; ++tier) {
     if (profiles.Tier(tier).volume != 0) {
       events_.WriteFeeTier(tier, profiles.Tier(tier), assets[profiles.currency().asset].id);

@@ -29,6 +29,7 @@
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/CreditDeposit.h"
 #include "lockstep_sbe/DelistContract.h"
+#include "lockstep_sbe/DelistSymbol.h"
 #include "lockstep_sbe/Deposit.h"
 #include "lockstep_sbe/ImportAhead.h"
 #include "lockstep_sbe/ImportChunk.h"
@@ -38,6 +39,7 @@
 #include "lockstep_sbe/NewOrder.h"
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "lockstep_sbe/PostPrice.h"
+#include "lockstep_sbe/RenameAsset.h"
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
 #include "lockstep_sbe/SessionStep.h"
@@ -160,6 +162,10 @@ inline constexpr std::array kRows = {
                sbe::SetSymbolStatus::symbolEncodingOffset(), kNoField, kPasses),
     CommandRow(ShapeOf<sbe::SetSymbolRules>(0), 0, kAdmin, {0, kPermissionAdmin}, kAdminMessage,
                sbe::SetSymbolRules::symbolEncodingOffset(), kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::RenameAsset>(0), kRulesOfListingChanges, kAdmin, {0, kPermissionAdmin},
+               kNoMessage, kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::DelistSymbol>(0), kRulesOfListingChanges, kAdmin, {0, kPermissionAdmin},
+               kNoMessage, sbe::DelistSymbol::symbolEncodingOffset(), kNoField, kPasses),
     CommandRow(ShapeOf<sbe::CreateAccount>(0), 0, kAdmin, {0, kPermissionAdmin}, kAdminMessage,
                kNoField, sbe::CreateAccount::newAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::SetAccountStatus>(0), 0, kAdmin, {0, kRisk}, kAdminMessage, kNoField,

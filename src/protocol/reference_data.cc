@@ -1,15 +1,29 @@
 #include "protocol/reference_data.h"
 
-#include <cstring>
-#include <utility>
+#include <string.h>
 
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/strong_id.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
+#include "protocol/contracts.h"
+#include "protocol/custody.h"
 #include "protocol/entry.h"
+#include "protocol/listings.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {
@@ -41,12 +55,7 @@ FilterInfo FiltersOf(sbe::SymbolFilters& filters) {
 void ReferenceData::Apply(std::span<const std::byte> message) {
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   if (template_id == sbe::AssetDefinition::sbeTemplateId()) {
-    auto definition = Decode<sbe::AssetDefinition>(message);
-    const AssetId id(definition.asset());
-    assets_[id] = {.id = id,
-                   .name = NameInField(definition.name(), sbe::AssetDefinition::nameLength()),
-                   .scale = definition.scale()};
-    asset_by_name_[assets_[id].name] = id;
+    DefineAsset(message);
   } else if (template_id == sbe::SymbolDefinition::sbeTemplateId()) {
     auto definition = Decode<sbe::SymbolDefinition>(message);
     const SymbolId id(definition.symbol());
@@ -64,6 +73,7 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
     symbol.status = definition.status();
     symbol.filters = FiltersOf(definition.filters());
     symbol.filters.limits = LimitsOf(message);
+    symbol.delist_ns = DelistNsOf(message);
     symbol_by_name_[symbol.name] = id;
   } else if (template_id == sbe::ContractDefinition::sbeTemplateId()) {
     auto definition = Decode<sbe::ContractDefinition>(message);
@@ -102,6 +112,44 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
                                  .taker_fee_ppm = tier.takerFeePpm()};
     }
   }
+}
+
+void ReferenceData::DefineAsset(std::span<const std::byte> message) {
+  auto definition = Decode<sbe::AssetDefinition>(message);
+  const AssetId id(definition.asset());
+  const std::string name = NameInField(definition.name(), sbe::AssetDefinition::nameLength());
+  const auto add_former = [&](const std::string& former) {
+    if (std::ranges::count(FormerNames(id), former) == 0) {
+      former_names_[id].push_back(former);
+    }
+  };
+  asset_by_name_[name] = id;
+  if (definition.reserved8() != 0) {
+    add_former(name);
+    return;
+  }
+  AssetInfo& asset = assets_[id];
+  const std::string before = asset.name;
+  asset = {.id = id, .name = name, .scale = definition.scale()};
+  if (before.empty() || before == name) {
+    return;
+  }
+  add_former(before);
+  std::erase(former_names_[id], name);
+  for (auto& [symbol_id, symbol] : symbols_) {
+    if (symbol.base.id == id || symbol.quote.id == id) {
+      (symbol.base.id == id ? symbol.base : symbol.quote) = asset;
+      symbol.revision = ++revision_;
+    }
+  }
+  for (auto& [number, tier] : fee_tiers_) {
+    tier.asset = assets_[tier.asset.id];
+  }
+}
+
+std::span<const std::string> ReferenceData::FormerNames(AssetId id) const {
+  const auto found = former_names_.find(id);
+  return found == former_names_.end() ? std::span<const std::string>() : found->second;
 }
 
 const SymbolInfo* ReferenceData::FindSymbol(SymbolId id) const {

@@ -73,6 +73,11 @@ struct SymbolInfo {
   FilterInfo filters;
   std::optional<PerpetualInfo> perpetual = std::nullopt;
   std::uint64_t revision = 0;  // ReferenceData::revision() after its last change
+  std::int64_t delist_ns = 0;  // when a spot symbol was or will be delisted; 0: never
+
+  [[nodiscard]] bool IsDelistedAt(std::int64_t now_ns) const {
+    return delist_ns != 0 && delist_ns <= now_ns && status == sbe::TradingStatus::CLOSED;
+  }
 };
 
 // The fees for accounts that have traded at least `volume`. See §17 of docs/matching.md.
@@ -94,7 +99,10 @@ class ReferenceData {
   [[nodiscard]] const SymbolInfo* FindSymbol(SymbolId id) const;
   [[nodiscard]] const SymbolInfo* FindSymbol(std::string_view name) const;
   [[nodiscard]] const AssetInfo* FindAsset(AssetId id) const;
+  // Also finds an asset by a former name.
   [[nodiscard]] const AssetInfo* FindAsset(std::string_view name) const;
+  // Oldest first. Valid until the next Apply.
+  [[nodiscard]] std::span<const std::string> FormerNames(AssetId id) const;
 
   // Returns the quote asset shared by all perpetual contracts, or null if there is no contract.
   [[nodiscard]] const AssetInfo* FindMarginAsset() const { return FindAsset(margin_asset_); }
@@ -117,6 +125,7 @@ class ReferenceData {
   [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
 
  private:
+  void DefineAsset(std::span<const std::byte> message);
   void SetTerms(const NetworkTerms& terms);
 
   std::uint64_t revision_ = 0;
@@ -126,6 +135,7 @@ class ReferenceData {
   std::map<SymbolId, SymbolInfo> symbols_;
   std::map<std::string, SymbolId, std::less<>> symbol_by_name_;
   std::map<std::string, AssetId, std::less<>> asset_by_name_;
+  std::map<AssetId, std::vector<std::string>> former_names_;
   std::map<int, FeeTierInfo> fee_tiers_;
   std::vector<NetworkTerms> custody_terms_;
   std::multimap<std::uint32_t, std::size_t> terms_by_asset_;  // indexes into custody_terms_

@@ -60,7 +60,8 @@ struct MigratedSymbol {
   // In transit only: the source's log position that the parts received so far reflect.
   std::int64_t copied;
   std::uint8_t is_full_copy;  // in transit only; 1: all orders follow, so discard earlier ones
-  std::uint8_t reserved[15];
+  std::uint8_t reserved[7];
+  std::int64_t delist_ns;  // 0: no delisting
 };
 static_assert(sizeof(MigratedSymbol) == kSymbolPartBytes);
 

@@ -135,6 +135,7 @@ struct Symbol {
   TriggerTree mark_rising;
   TriggerTree mark_falling;
   TrailSide mark_trails[2];
+  std::int64_t delist_ns;  // when a spot symbol was or will be delisted; 0: never
 
   // How much the digest changes when the counter increases by one.
   [[nodiscard]] std::uint64_t CounterKey(SymbolCounter counter) const {
@@ -201,6 +202,9 @@ struct Symbol {
   // During an auction's call phase, orders rest even if they cross.
   [[nodiscard]] bool IsInAuction() const { return record.status == sbe::TradingStatus::AUCTION; }
   [[nodiscard]] bool IsClosed() const { return record.status == sbe::TradingStatus::CLOSED; }
+  [[nodiscard]] bool IsDelistedAt(std::int64_t now_ns) const {
+    return delist_ns != 0 && delist_ns <= now_ns;
+  }
   // Derives `trade_range` from `auction` and the filters.
   void SetTradeRange();
   // Derives `bounds`, `has_band`, `reprices_fast` and `trade_range`. Call this after a change of

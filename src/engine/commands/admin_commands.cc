@@ -1,15 +1,34 @@
 #include "engine/commands/admin_commands.h"
 
-#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 #include <type_traits>
 
+#include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"
 #include "engine/commands/second_operator.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/config/safeguards.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/applied_numbers.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/ledger.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/symbol_table.h"
 #include "lockstep_sbe/AccountTerm.h"
+#include "protocol/entry.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {
@@ -26,10 +45,8 @@ RejectReason AdminCommands::CreateAsset(std::span<const std::byte> command) {
     return RejectReason::INVALID_DEFINITION;
   }
   AssetTable& assets = state_.assets;
-  for (const std::uint32_t slot : assets.slots()) {
-    if (assets[slot].id == asset.id || std::ranges::equal(assets[slot].name, asset.name)) {
-      return RejectReason::ALREADY_EXISTS;
-    }
+  if (assets.Find(asset.id) != 0 || assets.FindByName(asset.name) != 0) {
+    return RejectReason::ALREADY_EXISTS;
   }
   if (assets.count() >= state_.Capacity(Pool::kAssets)) {
     return RejectReason::EXCHANGE_FULL;
@@ -107,6 +124,9 @@ RejectReason AdminCommands::SetSymbolStatus(std::span<const std::byte> command) 
   const Symbol& symbol = state_.symbols[slot];
   if (state_.migrations.IsElsewhere(symbol.record.id)) {
     return RejectReason::SYMBOL_MOVES;
+  }
+  if (symbol.IsDelistedAt(state_.clock.now_ns) && status != TradingStatus::CLOSED) {
+    return RejectReason::MARKET_CLOSED;
   }
   // Only DelistContract closes a perpetual contract, and contracts have no auctions.
   if (symbol.is_contract &&

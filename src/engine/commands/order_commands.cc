@@ -1,16 +1,36 @@
 #include "engine/commands/order_commands.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
 
+#include "base/int128.h"
+#include "base/limits.h"
+#include "base/time_units.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/list_checks.h"
+#include "engine/checks/order_checks.h"
 #include "engine/checks/placement_checks.h"
 #include "engine/checks/share_checks.h"
 #include "engine/commands/cancel_sweeps.h"
 #include "engine/commands/command_decoder.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/perpetual/perpetual_orders.h"
+#include "engine/state/current_command.h"
+#include "engine/state/deadline_heap.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
 #include "engine/state/order_locks.h"
+#include "engine/state/pending_work.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
+#include "protocol/contracts.h"
+#include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/text/client_order_id.h"
 #include "protocol/trailing_record.h"
@@ -175,7 +195,7 @@ RejectReason OrderCommands::CancelOrder(std::span<const std::byte> command) {
   const std::string_view original_id = codec.getOrigClientOrderIdAsStringView();
   const std::string_view client_id = codec.getClientOrderIdAsStringView();
   RejectReason reason = FindParties(codec.symbol(), order_id, false);
-  if (reason == RejectReason::NONE && CurrentSymbol().IsClosed()) {
+  if (reason == RejectReason::NONE && !AcceptsCancels(state_, CurrentSymbol())) {
     reason = RejectReason::MARKET_CLOSED;
   }
   const OrderLookup named = ApplyRestriction(
@@ -419,7 +439,7 @@ RejectReason OrderCommands::CancelOrderList(std::span<const std::byte> command) 
   const std::string_view original_id = codec.getOrigListClientOrderIdAsStringView();
   const std::string_view client_id = codec.getClientOrderIdAsStringView();
   RejectReason reason = FindParties(codec.symbol(), 0, false);
-  if (reason == RejectReason::NONE && CurrentSymbol().IsClosed()) {
+  if (reason == RejectReason::NONE && !AcceptsCancels(state_, CurrentSymbol())) {
     reason = RejectReason::MARKET_CLOSED;
   }
   if (reason == RejectReason::NONE && !IsWellFormedClientId(client_id)) {
@@ -460,7 +480,7 @@ RejectReason OrderCommands::CancelAll(std::span<const std::byte> command, Pendin
   RejectReason reason = FindParties(codec.symbol(), 0, false);
   if (is_all_symbols && reason == RejectReason::UNKNOWN_SYMBOL) {
     reason = RejectReason::NONE;
-  } else if (reason == RejectReason::NONE && CurrentSymbol().IsClosed()) {
+  } else if (reason == RejectReason::NONE && !AcceptsCancels(state_, CurrentSymbol())) {
     reason = RejectReason::MARKET_CLOSED;
   }
   const std::uint8_t side = DecodeCancelSide(state_.rules(), codec);

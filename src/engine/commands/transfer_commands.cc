@@ -1,11 +1,26 @@
 #include "engine/commands/transfer_commands.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 
+#include "base/limits.h"
+#include "engine/book/slots.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/events/event_writer.h"
+#include "engine/losses/crossing_journal.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/transfer_table.h"
+#include "protocol/entry.h"
+#include "protocol/rules.h"
 #include "protocol/timeline/continuity_guards.h"
+#include "protocol/timeline/timeline.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -111,9 +126,10 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
 
 RejectReason TransferCommands::CheckCredit(const sbe::TransferIn& codec,
                                            AccountSlot account) const {
-  const std::uint32_t asset =
-      state_.assets.FindSame(codec.asset(), codec.assetScale(), codec.assetName());
-  if (asset == 0) {
+  // The source may not have renamed the asset yet.
+  const std::uint32_t asset = state_.assets.Find(codec.asset());
+  if (asset == 0 || state_.assets[asset].scale != codec.assetScale() ||
+      !state_.assets.IsKnownAs(asset, codec.assetName())) {
     return RejectReason::UNKNOWN_ASSET;
   }
   const std::uint8_t status =

@@ -1,5 +1,22 @@
 #include "engine/events/event_writer.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <span>
+#include <string_view>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/memory/slot_pool.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/request_outcome.h"
+#include "engine/state/transfer_table.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AssetDefinition.h"
@@ -28,7 +45,13 @@
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
+#include "protocol/commands.h"
 #include "protocol/contracts.h"
+#include "protocol/entry.h"
+#include "protocol/listings.h"
+#include "protocol/order_attributes.h"
+#include "protocol/symbol_limits.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -265,10 +288,10 @@ void EventWriter::WriteBalanceUpdate(std::uint64_t account, std::uint64_t privat
   Commit(event);
 }
 
-void EventWriter::WriteAssetDefinition(const Asset& asset) {
+void EventWriter::WriteAssetDefinition(const Asset& asset, bool is_former_name) {
   auto event = Begin<sbe::AssetDefinition>(context_->account, 0, 0);
   FillReply(event, 0, true);
-  event.asset(asset.id).scale(asset.scale).reserved8(0).reserved16(0);
+  event.asset(asset.id).scale(asset.scale).reserved8(is_former_name ? 1 : 0).reserved16(0);
   event.putName(asset.name);
   Commit(event);
 }
@@ -303,7 +326,7 @@ void EventWriter::WriteSymbolDefinition(const Symbol& symbol, std::uint32_t base
       .maxOpenOrders(record.filters.max_open_orders)
       .priceRangePpm(record.filters.price_range_ppm);
   event.putName(record.name);
-  PutLimits(event, symbol.limits);
+  PutDefinitionTrailer(event, {symbol.limits, symbol.delist_ns});
   Commit(event);
 }
 

@@ -173,7 +173,7 @@ class EventWriter {
                           std::uint64_t source, std::uint64_t number, std::uint32_t asset_id,
                           std::int64_t change, const Balance& balance, bool already_applied);
   void WriteBalanceRow(std::uint64_t account, std::uint32_t asset_id, const Balance& balance);
-  void WriteAssetDefinition(const Asset& asset);
+  void WriteAssetDefinition(const Asset& asset, bool is_former_name = false);
   void WriteSymbolDefinition(const Symbol& symbol, std::uint32_t base_id, std::uint32_t quote_id);
   void WriteAccountDefinition(std::uint64_t account, std::uint8_t status);
   void WriteRulesActivated(std::uint32_t rules);

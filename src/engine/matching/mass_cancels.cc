@@ -3,9 +3,18 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <span>
 
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
 #include "engine/matching/matcher.h"
+#include "engine/memory/keyed_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/pair_table.h"
+#include "engine/state/pending_work.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 
@@ -28,7 +37,7 @@ MassCancels::Result MassCancels::CancelWithin(std::uint64_t& budget, AccountSlot
     }
     const std::uint32_t pair = pairs.Find(account, symbol);
     unseen -= pairs[pair].open_count;
-    if (pair != 0 && (only != 0 || !state_.symbols[symbol].IsClosed()) &&
+    if (pair != 0 && (only != 0 || AcceptsCancels(state_, state_.symbols[symbol])) &&
         !CancelInPair(pair, filter, reason, budget)) {
       Mark(pair, filter);
       is_done = false;

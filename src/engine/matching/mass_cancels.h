@@ -63,7 +63,7 @@ class MassCancels {
   // Returns false if the budget has run out first.
   bool CancelMarkedOrders(SymbolSlot symbol, std::uint64_t& budget);
   // Since rules 9, cancels the orders of disabled accounts in a market that reopens, because a
-  // freeze skips closed markets. Cost: a pass over all accounts for each 1,024 such accounts.
+  // freeze skips migrating markets. Cost: a pass over all accounts for each 1,024 such accounts.
   void CancelFrozenOrders(SymbolSlot symbol);
 
  private:

@@ -1,14 +1,35 @@
 #include "engine/migration/migration_commands.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 #include <string_view>
 
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/dedup/deduplicator.h"
+#include "engine/events/event_writer.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/matching/matcher.h"
+#include "engine/memory/keyed_table.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/migrated_requests.h"
+#include "engine/migration/symbol_exporter.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/migration_table.h"
 #include "engine/state/order_visits.h"
+#include "engine/state/pair_table.h"
 #include "lockstep_sbe/MoveStep.h"
+#include "protocol/entry.h"
+#include "protocol/query_kind.h"
+#include "protocol/sessions.h"
+#include "protocol/symbol_parts.h"
 #include "protocol/timeline/timeline.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -203,8 +224,9 @@ bool MigrationCommands::EndPendingWork() {
   MassCancels& cancels = matcher_.mass_cancels();
   // Far more than traders can place between two attempts, so they cannot put the freeze off.
   std::uint64_t budget = std::min<std::uint64_t>(state_.MaxFills(), UINT32_MAX);
-  if ((state_.HasPendingWork() &&
-       state_.pending->auctions.Find({CurrentSymbol().record.id}) != nullptr) ||
+  const TableKey symbol_key = {CurrentSymbol().record.id};
+  if ((state_.HasPendingWork() && (state_.pending->auctions.Find(symbol_key) != nullptr ||
+                                   state_.pending->delistings.Find(symbol_key) != nullptr)) ||
       !cancels.CancelMarkedOrders(symbol, budget)) {
     return false;
   }
@@ -262,7 +284,11 @@ void MigrationCommands::Reopen(SymbolMigration& migration) {
   Symbol& symbol = CurrentSymbol();
   migration.role = Role::OPEN;
   migration.parts = 0;
-  state_.symbols.SetStatus(symbol, migration.status);
+  // No cluster delists a migrating symbol, so its time may have passed. The next second looks again.
+  if (!symbol.IsDelistedAt(state_.clock.now_ns)) {
+    state_.symbols.SetStatus(symbol, migration.status);
+  }
+  state_.symbols.SetDelisting(symbol, symbol.delist_ns);
   state_.symbols.RaiseIds(symbol, TimelineOf(state_).id_floor);
   WriteDefinitionImage(reporter_, symbol);
 }

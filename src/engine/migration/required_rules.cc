@@ -1,6 +1,9 @@
 #include "engine/migration/required_rules.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 #include <utility>
 
 #include "engine/book/records.h"
@@ -54,6 +57,7 @@ std::uint32_t RequiredRules(std::span<const std::byte> part) {
     case SymbolPartKind::kAuction:
       return kRulesOfAuctions;
     case SymbolPartKind::kSymbol:
+      return RulesIf(PartAs<MigratedSymbol>(part).delist_ns != 0, kRulesOfListingChanges);
     case SymbolPartKind::kRequest:
     case SymbolPartKind::kHistory:
       break;

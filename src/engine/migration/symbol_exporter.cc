@@ -3,11 +3,25 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <cstring>
+#include <span>
 
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/memory/hash.h"
 #include "engine/migration/handover.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/attribute_table.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
 #include "engine/state/order_locks.h"
 #include "engine/state/order_visits.h"
+#include "protocol/query_kind.h"
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {
@@ -80,7 +94,8 @@ MigratedSymbol DefinitionPart(const AssetTable& assets, const Symbol& symbol, st
                       .history_hash = record.history_hash,
                       .copied = 0,
                       .is_full_copy = 0,
-                      .reserved = {}};
+                      .reserved = {},
+                      .delist_ns = symbol.delist_ns};
   std::ranges::copy(record.name, part.name);
   return part;
 }

@@ -1,16 +1,35 @@
 #include "engine/migration/symbol_importer.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <iterator>
+#include <span>
 #include <string_view>
 #include <utility>
 
+#include "base/limits.h"
+#include "engine/accounts/account_table.h"
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/checks/order_checks.h"
+#include "engine/config/pool_sizes.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/required_rules.h"
+#include "engine/state/current_command.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/order_table.h"
 #include "lockstep_sbe/BookAction.h"
+#include "protocol/order_attributes.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
+#include "protocol/symbol_parts.h"
 #include "protocol/text/client_order_id.h"
 
 namespace lockstep {
@@ -115,7 +134,8 @@ RejectReason SymbolImporter::ImportDefinition(const MigratedSymbol& part,
   if (record.base_asset == 0 || record.quote_asset == 0) {
     return RejectReason::UNKNOWN_ASSET;
   }
-  if (!IsValidSymbol(state_, record)) {
+  if (!IsValidSymbol(state_, record) || part.delist_ns < 0 ||
+      state_.rules() < RequiredRules(BytesOfPart(part))) {
     return RejectReason::INVALID_DEFINITION;
   }
   SymbolSlot& slot = current_.parties.symbol;
@@ -139,6 +159,7 @@ RejectReason SymbolImporter::ImportDefinition(const MigratedSymbol& part,
     state_.symbols.Overwrite(symbol, record, state_.assets);
     state_.symbols.SetAuction(symbol, {});  // its part follows the orders
   }
+  state_.symbols.SetDelisting(state_.symbols[slot], part.delist_ns);
   WriteDefinitionImage(reporter_, state_.symbols[slot]);
   return RejectReason::NONE;
 }

@@ -5,15 +5,34 @@
 #include <cstdint>
 #include <span>
 
+#include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "base/time_units.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/dedup/deduplicator.h"
 #include "engine/losses/timeline_tables.h"
 #include "engine/migration/handover.h"
+#include "engine/perpetual/perpetual_markets.h"
 #include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
+#include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_records.h"
 #include "engine/snapshot/snapshot_saver.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/pair_table.h"
 #include "engine/state/snapshot_io.h"
+#include "engine/state/source_table.h"
+#include "protocol/listings.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {
@@ -34,7 +53,13 @@ Status LoadAssets(const Loading& in) {
     const std::uint32_t slot = in.state.assets.Add(AssetFrom(saved));
     in.state.ledger.AddDeposit(slot, saved.net_deposits);
     in.state.ledger.AddFee(slot, saved.fees);
-    return Status::Ok();
+    if (saved.later_names > kMaxFormerNames) {
+      return Corrupt("an asset has too many names");
+    }
+    return ReadEach<AssetName>(in.reader, saved.later_names, [&](const AssetName& name) {
+      in.state.assets.Rename(slot, name);
+      return Status::Ok();
+    });
   });
 }
 
@@ -42,11 +67,14 @@ Status LoadSymbols(const Loading& in) {
   const SlotRange<std::uint32_t> assets = in.state.assets.slots();
   return ReadEach<SavedSymbol>(in.reader, in.header.symbol_count, [&](const SavedSymbol& saved) {
     if (!assets.Contains(saved.base_asset) || !assets.Contains(saved.quote_asset) ||
-        in.state.symbols.Find(saved.id) != 0) {
+        in.state.symbols.Find(saved.id) != 0 || saved.has_delisting > 1) {
       return Corrupt("invalid symbol");
     }
-    in.state.AddSymbol(SymbolFrom(saved));
-    return Status::Ok();
+    Symbol& symbol = in.state.symbols[in.state.AddSymbol(SymbolFrom(saved))];
+    return ReadEach<std::int64_t>(in.reader, saved.has_delisting, [&](std::int64_t delist_ns) {
+      in.state.symbols.SetDelisting(symbol, delist_ns);
+      return Status::Ok();
+    });
   });
 }
 

@@ -2,8 +2,17 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <cstring>
 #include <iterator>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/dedup/request_table.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/request_outcome.h"
 
 namespace lockstep {
 
@@ -11,6 +20,7 @@ SavedAsset Saved(const Asset& asset, const AssetTotals& totals) {
   SavedAsset saved{.name = {},
                    .id = asset.id,
                    .scale = asset.scale,
+                   .later_names = 0,
                    .reserved = {},
                    .net_deposits = totals.net_deposits,
                    .fees = totals.fees};
@@ -35,7 +45,7 @@ SavedSymbol Saved(const SymbolRecord& symbol) {
                     .price_scale = symbol.price_scale,
                     .quantity_scale = symbol.quantity_scale,
                     .status = symbol.status,
-                    .reserved = 0,
+                    .has_delisting = 0,
                     .min_price_ticks = filters.min_price_ticks,
                     .max_price_ticks = filters.max_price_ticks,
                     .tick_multiple = filters.tick_multiple,

@@ -23,7 +23,10 @@ struct SavedAsset {
   char name[16];
   std::uint32_t id;
   std::uint8_t scale;
-  std::uint8_t reserved[3];
+  // Since rules 9: how often the asset was renamed. `name` is then its oldest name, and this many
+  // AssetNames follow.
+  std::uint8_t later_names;
+  std::uint8_t reserved[2];
   std::int64_t net_deposits;
   std::int64_t fees;
 };
@@ -39,7 +42,7 @@ struct SavedSymbol {
   std::uint8_t price_scale;
   std::uint8_t quantity_scale;
   std::uint8_t status;
-  std::uint8_t reserved;
+  std::uint8_t has_delisting;  // since rules 9; 1: its time follows, as an int64
   std::int64_t min_price_ticks;
   std::int64_t max_price_ticks;
   std::int64_t tick_multiple;

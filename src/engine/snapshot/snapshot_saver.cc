@@ -2,14 +2,31 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
+#include <span>
 
+#include "base/state_machine.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/dedup/deduplicator.h"
+#include "engine/dedup/request_table.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/perpetual/perpetual_markets.h"
 #include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
+#include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_records.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/ledger.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
+#include "engine/state/source_table.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {
@@ -27,12 +44,26 @@ bool ForEachSlot(SlotRange<Slot> slots, Visitor&& visitor) {
 
 // ---- assets, symbols, accounts and funds ----
 
+bool SaveAsset(const EngineState& state, std::uint32_t slot, SnapshotWriter& writer) {
+  SavedAsset saved = Saved(state.assets[slot], state.ledger.Totals(slot));
+  const std::span<const AssetName> former = state.assets.FormerNames(slot);
+  if (former.empty()) {
+    return WriteRecord(writer, saved);
+  }
+  saved.later_names = static_cast<std::uint8_t>(former.size());
+  std::ranges::copy(former.front(), saved.name);
+  const auto save_name = [&](const AssetName& name) { return WriteRecord(writer, name); };
+  return WriteRecord(writer, saved) && std::ranges::all_of(former.subspan(1), save_name) &&
+         save_name(std::to_array(state.assets[slot].name));
+}
+
 bool SaveDefinitions(const EngineState& state, SnapshotWriter& writer) {
-  const auto save_asset = [&](std::uint32_t slot) {
-    return WriteRecord(writer, Saved(state.assets[slot], state.ledger.Totals(slot)));
-  };
+  const auto save_asset = [&](std::uint32_t slot) { return SaveAsset(state, slot, writer); };
   const auto save_symbol = [&](SymbolSlot slot) {
-    return WriteRecord(writer, Saved(state.symbols[slot].record));
+    const std::int64_t delist_ns = state.symbols[slot].delist_ns;
+    SavedSymbol saved = Saved(state.symbols[slot].record);
+    saved.has_delisting = delist_ns == 0 ? 0 : 1;
+    return WriteRecord(writer, saved) && (delist_ns == 0 || WriteRecord(writer, delist_ns));
   };
   const auto save_account = [&](AccountSlot slot) {
     return WriteRecord(writer, Saved(state.accounts[slot]));

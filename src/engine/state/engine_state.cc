@@ -1,9 +1,37 @@
 #include "engine/state/engine_state.h"
 
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string_view>
 #include <utility>
 
+#include "engine/accounts/account_table.h"
+#include "engine/accounts/customer_table.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/engine_limits.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/losses/crossing_journal.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
 #include "engine/records/record_table.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/applied_numbers.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/deadline_heap.h"
+#include "engine/state/ledger.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/order_table.h"
+#include "engine/state/pending_work.h"
+#include "engine/state/source_table.h"
+#include "engine/state/symbol_table.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
+#include "protocol/timeline/timeline.h"
 #include "protocol/timeline/timeline_listener.h"
 
 namespace lockstep {
@@ -202,6 +230,14 @@ TimelineTables& OpenTimeline(EngineState& state) {
 
 TimelineState TimelineOf(const EngineState& state) {
   return state.timeline == nullptr ? TimelineState{} : state.timeline->current;
+}
+
+void ForgetClosure(EngineState& state, std::uint32_t symbol_id) {
+  if (state.timeline != nullptr && state.timeline->closed_markets.Find({symbol_id}) != nullptr) {
+    state.timeline->closed_markets.Erase({symbol_id});
+    --state.timeline->current.closed_markets;
+    PublishTimeline(state);
+  }
 }
 
 void PublishTimeline(const EngineState& state) {

@@ -245,10 +245,19 @@ class EngineState {
   std::uint32_t next_rules_ = 0;
 };
 
+// Whether the symbol's orders can be cancelled. A migrating symbol is CLOSED too, and its orders must
+// stay as the other cluster has them.
+[[nodiscard]] inline bool AcceptsCancels(const EngineState& state, const Symbol& symbol) {
+  return !symbol.IsClosed() || (state.rules() >= kRulesOfListingChanges && !symbol.is_contract &&
+                                !state.migrations.IsElsewhere(symbol.record.id));
+}
+
 // Creates the tables, unless they exist.
 TimelineTables& OpenTimeline(EngineState& state);
 [[nodiscard]] TimelineState TimelineOf(const EngineState& state);
 // Calls the state's listener, if it has one.
 void PublishTimeline(const EngineState& state);
+// Keeps the timeline from reopening a market whose status an operator has decided since.
+void ForgetClosure(EngineState& state, std::uint32_t symbol_id);
 
 }  // namespace lockstep

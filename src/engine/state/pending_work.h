@@ -24,7 +24,7 @@ namespace lockstep {
 
 // Which of an account's orders a CancelAll names.
 struct CancelFilter {
-  std::uint16_t symbol = 0;  // a slot; 0: all symbols that are not closed
+  std::uint16_t symbol = 0;  // a slot; 0: all symbols that accept cancels
   std::uint8_t side = 0;     // 0: both
   std::uint8_t group = 0;    // an OrderGroup
 
@@ -93,14 +93,18 @@ class PendingWork {
       : arena_(decltype(marks)::ArenaBytes(sizes.max_account_symbols) +
                    decltype(sweeps)::ArenaBytes(sizes.max_accounts) +
                    decltype(requests)::ArenaBytes(sizes.max_accounts + kMaxSharedRequests) +
-                   decltype(auctions)::ArenaBytes(sizes.max_symbols),
+                   decltype(auctions)::ArenaBytes(sizes.max_symbols) +
+                   decltype(delistings)::ArenaBytes(sizes.max_symbols),
                false),
         marks(arena_, sizes.max_account_symbols, sizes.hash_seed),
         sweeps(arena_, sizes.max_accounts, sizes.hash_seed),
         requests(arena_, sizes.max_accounts + kMaxSharedRequests, sizes.hash_seed),
-        auctions(arena_, sizes.max_symbols, sizes.hash_seed) {}
+        auctions(arena_, sizes.max_symbols, sizes.hash_seed),
+        delistings(arena_, sizes.max_symbols, sizes.hash_seed) {}
 
-  [[nodiscard]] bool IsEmpty() const { return sweeps.rows().empty() && auctions.rows().empty(); }
+  [[nodiscard]] bool IsEmpty() const {
+    return sweeps.rows().empty() && auctions.rows().empty() && delistings.rows().empty();
+  }
   [[nodiscard, gnu::noinline]] bool IsMarked(const Order& order) const {
     const CancelMarks* const found =
         marks.rows().empty() ? nullptr : marks.Find({order.account_symbol});
@@ -108,25 +112,28 @@ class PendingWork {
   }
 
   [[nodiscard]] std::uint64_t Digest() const {
-    return Mix(Mix(turn, marks.digest(), sweeps.digest()), requests.digest(), auctions.digest());
+    return Mix(Mix(turn, marks.digest(), sweeps.digest()), requests.digest(), auctions.digest()) +
+           delistings.digest();
   }
   [[nodiscard]] bool Write(SnapshotWriter& writer) const {
     return WriteRecord(writer, turn) && marks.Write(writer) && sweeps.Write(writer) &&
-           requests.Write(writer) && auctions.Write(writer);
+           requests.Write(writer) && auctions.Write(writer) && delistings.Write(writer);
   }
   [[nodiscard]] Status Read(SnapshotReader& reader, const EngineLimits& sizes) {
     LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, turn));
     LOCKSTEP_RETURN_IF_ERROR(marks.Read(reader, sizes.max_account_symbols));
     LOCKSTEP_RETURN_IF_ERROR(sweeps.Read(reader, sizes.max_accounts));
     LOCKSTEP_RETURN_IF_ERROR(requests.Read(reader, sizes.max_accounts + kMaxSharedRequests));
-    return auctions.Read(reader, sizes.max_symbols);
+    LOCKSTEP_RETURN_IF_ERROR(auctions.Read(reader, sizes.max_symbols));
+    return delistings.Read(reader, sizes.max_symbols);
   }
 
   std::uint64_t turn = 0;  // the row of `sweeps` that the next entry serves; 0 if there is none
-  KeyedTable<CancelMarks, 1> marks;        // pair
-  KeyedTable<CancelSweep, 1> sweeps;       // account id
-  KeyedTable<PendingCancel, 1> requests;   // account id, place in the order of arrival
-  KeyedTable<PendingUncross, 1> auctions;  // symbol id
+  KeyedTable<CancelMarks, 1> marks;         // pair
+  KeyedTable<CancelSweep, 1> sweeps;        // account id
+  KeyedTable<PendingCancel, 1> requests;    // account id, place in the order of arrival
+  KeyedTable<PendingUncross, 1> auctions;   // symbol id
+  KeyedTable<std::uint64_t, 1> delistings;  // symbol id; the value is 0
 };
 
 }  // namespace lockstep

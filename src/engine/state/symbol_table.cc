@@ -1,6 +1,18 @@
 #include "engine/state/symbol_table.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/asset_table.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {
@@ -37,9 +49,15 @@ std::uint64_t LimitsDigest(const Symbol& symbol) {
              limits.max_order_lists);
 }
 
+std::uint64_t DelistingDigest(const Symbol& symbol) {
+  return symbol.delist_ns == 0
+             ? 0
+             : Mix(Mix(symbol.record.id, 7), static_cast<std::uint64_t>(symbol.delist_ns));
+}
+
 std::uint64_t SymbolDigest(const Symbol& symbol) {
   return DefinitionDigest(symbol) + CountersDigest(symbol) + AuctionDigest(symbol) +
-         LimitsDigest(symbol);
+         LimitsDigest(symbol) + DelistingDigest(symbol);
 }
 
 void SetRecord(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets) {
@@ -67,6 +85,7 @@ void SymbolTable::Reset() {
   count_ = 0;
   recent_ = kNoSymbol;
   has_auction_ = false;
+  next_delisting_ns_ = INT64_MAX;
   digest_ = 0;
 }
 
@@ -131,6 +150,13 @@ void SymbolTable::SetLimits(Symbol& symbol, const SymbolLimits& limits) {
 
 void SymbolTable::SetAuction(Symbol& symbol, const AuctionTimes& auction) {
   Update(symbol, [&] { symbol.auction = auction; });
+}
+
+void SymbolTable::SetDelisting(Symbol& symbol, std::int64_t delist_ns) {
+  Update(symbol, [&] { symbol.delist_ns = delist_ns; });
+  if (delist_ns != 0) {
+    next_delisting_ns_ = std::min(next_delisting_ns_, delist_ns);
+  }
 }
 
 void SymbolTable::SetReferencePrice(Symbol& symbol, std::int64_t price_ticks) {

@@ -1,7 +1,7 @@
 // The symbols, with slots from 1 in order of creation: their definitions, counters and auctions.
 //
 // Callers hold a mutable Symbol& because the OrderTable keeps the symbol's book and queues in it.
-// Only this class may change the symbol's `record`, `auction` and `limits`.
+// Only this class may change the symbol's `record`, `auction`, `limits` and `delist_ns`.
 #pragma once
 
 #include <cstddef>
@@ -54,6 +54,9 @@ class SymbolTable {
   // Whether a symbol may be in an auction, which needs a log entry every second.
   [[nodiscard]] bool has_auction() const { return has_auction_; }
   void RefreshHasAuction();
+  // No delisting needs work before this time. A cache only, which may be too early.
+  [[nodiscard]] std::int64_t next_delisting_ns() const { return next_delisting_ns_; }
+  void set_next_delisting_ns(std::int64_t time_ns) { next_delisting_ns_ = time_ns; }
 
   // ---- definitions ----
 
@@ -66,6 +69,7 @@ class SymbolTable {
   // Use EngineState::SetLimits, which also recounts the open orders.
   void SetLimits(Symbol& symbol, const SymbolLimits& limits);
   void SetAuction(Symbol& symbol, const AuctionTimes& auction);
+  void SetDelisting(Symbol& symbol, std::int64_t delist_ns);
   // Centres the price range on this price. A symbol without a range has no reference price.
   void SetReferencePrice(Symbol& symbol, std::int64_t price_ticks);
 
@@ -132,6 +136,7 @@ class SymbolTable {
   std::uint32_t count_ = 0;
   SymbolSlot recent_ = kNoSymbol;
   bool has_auction_ = false;
+  std::int64_t next_delisting_ns_ = INT64_MAX;
   std::uint64_t digest_ = 0;
 };
 

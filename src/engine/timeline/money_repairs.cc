@@ -1,15 +1,29 @@
 #include "engine/timeline/money_repairs.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 
 #include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/commands/perpetual_commands.h"
 #include "engine/commands/second_operator.h"
 #include "engine/commands/transfer_commands.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/losses/crossing_journal.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/matching/mass_cancels.h"
 #include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
 #include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/HoldingChange.h"
+#include "protocol/contracts.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -202,7 +216,7 @@ std::int64_t MoneyRepairs::FreeFunds(AccountSlot account, std::uint32_t asset,
     // A contract's stop orders need no margin, and protect a position.
     const OrderGroup group = symbol.is_contract ? OrderGroup::kInBook : OrderGroup::kAll;
     for (const std::uint8_t side : {kBuy, kSell}) {
-      if (!symbol.IsClosed() &&
+      if (AcceptsCancels(state_, symbol) &&
           (symbol.is_contract ? is_margin : symbol.LockedAsset(side) == asset) &&
           balance.free + in_wallet() < wanted) {
         cancels.CancelWithin(

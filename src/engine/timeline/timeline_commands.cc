@@ -1,17 +1,30 @@
 #include "engine/timeline/timeline_commands.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <span>
 #include <string_view>
 
+#include "base/time_units.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/commands/command_shape.h"
 #include "engine/events/custody_events.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/pending_work.h"
 #include "engine/timeline/loss_guards.h"
 #include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/TradingStatus.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "protocol/shape.h"
 #include "protocol/timeline/continuity_guards.h"
+#include "protocol/timeline/timeline.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -230,14 +243,6 @@ void TimelineCommands::CloseMarket(SymbolSlot slot) {
                               uncross != nullptr ? uncross->status : symbol.record.status);
     tables.current.closed_markets = static_cast<std::uint32_t>(tables.closed_markets.rows().size());
     admin_.ChangeStatus(slot, sbe::TradingStatus::CANCEL_ONLY);
-  }
-}
-
-void TimelineCommands::ForgetClosure(std::uint32_t symbol_id) {
-  if (state_.timeline != nullptr && state_.timeline->closed_markets.Find({symbol_id}) != nullptr) {
-    state_.timeline->closed_markets.Erase({symbol_id});
-    --state_.timeline->current.closed_markets;
-    PublishTimeline(state_);
   }
 }
 

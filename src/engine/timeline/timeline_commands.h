@@ -39,8 +39,6 @@ class TimelineCommands {
   [[gnu::cold, gnu::noinline]] RejectReason Step(std::span<const std::byte> command);
   // If an entry's first command is a node's BEGIN or RUN, executes it ahead of the entry's due work.
   [[gnu::cold, gnu::noinline]] void StepEarly(std::span<const std::byte> command);
-  // An operator has set the market's status, so RESUME leaves it alone.
-  void ForgetClosure(std::uint32_t symbol_id);
 
  private:
   RejectReason Execute(const TimelineRequest& step, std::span<const std::byte> command,

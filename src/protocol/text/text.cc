@@ -3,10 +3,17 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <expected>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
+#include "base/status.h"
 #include "base/strings.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/ExecutionReport.h"
@@ -14,12 +21,16 @@
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
+#include "protocol/entry.h"
+#include "protocol/listings.h"
 #include "protocol/operator_stamp.h"
 #include "protocol/order_attributes.h"
 #include "protocol/position_totals.h"
 #include "protocol/sessions.h"
+#include "protocol/shape.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/text/text_schema.h"
+#include "protocol/trailing_record.h"
 
 namespace lockstep {
 namespace {
@@ -33,7 +44,7 @@ constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kExecutes = " > ";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits, PositionTotals,
+// A field of a trailing record: OrderAttributes, ListLabels, DefinitionTrailer, PositionTotals,
 // FuturesFees or OperatorStamp.
 struct TrailerField {
   std::string_view key;
@@ -70,11 +81,12 @@ constexpr std::array<TrailerField, 6> kListLabels = {
      {.key = "second_strategy", .offset = 32, .bytes = 8},
      {.key = "second_strategy_type", .offset = 40, .bytes = 8}}};
 
-constexpr std::array<TrailerField, 4> kLimits = {
+constexpr std::array<TrailerField, 5> kLimits = {
     {{.key = "max_position", .offset = offsetof(SymbolLimits, max_position), .bytes = 8},
      {.key = "max_triggers", .offset = offsetof(SymbolLimits, max_trigger_orders), .bytes = 4},
      {.key = "max_icebergs", .offset = offsetof(SymbolLimits, max_icebergs), .bytes = 4},
-     {.key = "max_lists", .offset = offsetof(SymbolLimits, max_order_lists), .bytes = 4}}};
+     {.key = "max_lists", .offset = offsetof(SymbolLimits, max_order_lists), .bytes = 4},
+     {.key = "delist", .offset = offsetof(DefinitionTrailer, delist_ns), .bytes = 8}}};
 
 constexpr std::array<TrailerField, 1> kTotals = {
     {{.key = "realised", .offset = offsetof(PositionTotals, realised), .bytes = 8}}};
@@ -90,7 +102,7 @@ constexpr std::array<TrailerField, 3> kStamp = {
      {.key = "action", .offset = offsetof(OperatorStamp, action), .bytes = 8}}};
 
 // Large enough for any trailing record.
-using Trailer = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(SymbolLimits))>;
+using Trailer = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(DefinitionTrailer))>;
 
 bool IsOrderList(const MessageText& message) {
   return message.shape.template_id == sbe::PlaceOrderList::sbeTemplateId();
@@ -135,8 +147,11 @@ std::size_t SizeOf(const Trailer& trailer, const MessageText& message) {
   if (message.shape.template_id == sbe::AccountTerms::sbeTemplateId()) {
     return sizeof(FuturesFees);
   }
+  if (IsOrderList(message)) {
+    return sizeof(ListLabels);
+  }
   if (!message.is_extended) {
-    return IsOrderList(message) ? sizeof(ListLabels) : sizeof(SymbolLimits);
+    return ValueOf(kLimits.back(), trailer) == 0 ? sizeof(SymbolLimits) : sizeof(DefinitionTrailer);
   }
   const auto order = std::bit_cast<OrderAttributes>(trailer);
   return message.shape.template_id == sbe::ExecutionReport::sbeTemplateId()
