@@ -67,7 +67,9 @@ MigratedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
       .cumulative_quote = order.cumulative_quote,
       .prevented_lots = order.prevented_quantity,
       .created_ns = order.created_ns,
-      .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1}};
+      .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1},
+      // The frozen symbol's parts correct the orders that have a carry, or that round each fill.
+      .rounds_once = 1};
   PutAttributes(order.attributes, part);
   order.client_order_id.copy(part.client_id, sizeof(part.client_id));
   return part;

@@ -124,10 +124,17 @@ struct MigratedOrder {
   std::uint8_t is_listed = 0;  // 1: part of an order list, whose record follows all orders
   // 1: a MigratedIceberg follows, and the amounts here cover only the visible part.
   std::uint8_t has_iceberg = 0;
-  std::uint8_t reserved = 0;
-  // ---- trailing stops only ----
-  std::uint32_t trailing_delta = 0;  // in basis points
-  std::int64_t extreme_ticks = 0;    // 0: not trailing; otherwise trailing since working_ns
+  // 1: the order's totals are rounded once. A target ignores this unless its symbol rounds once.
+  std::uint8_t rounds_once = 0;
+  std::uint32_t trailing_delta = 0;  // in basis points; 0: not a trailing stop
+  // Only an order in the book has traded, and only one outside the book can trail.
+  std::int64_t extreme_or_carry = 0;
+
+  [[nodiscard]] bool HasCarry() const { return rounds_once != 0 && stage == 0; }
+  // The fraction of a quote unit that the order's fills have left over.
+  [[nodiscard]] std::int64_t Carry() const { return HasCarry() ? extreme_or_carry : 0; }
+  // 0: not trailing; otherwise trailing since working_ns.
+  [[nodiscard]] std::int64_t ExtremeTicks() const { return HasCarry() ? 0 : extreme_or_carry; }
 };
 static_assert(sizeof(MigratedOrder) == kSymbolPartBytes);
 
@@ -148,10 +155,10 @@ static_assert(sizeof(MigratedIceberg) == kSymbolPartBytes);
 
 // ---- an order's attributes in its two parts. A new attribute needs a line in each direction ----
 
-// Requires that `extreme_ticks` is set.
+// Requires that `extreme_or_carry` is set.
 inline void PutAttributes(const OrderAttributes& attributes, MigratedOrder& part) {
   part.stop_ticks = attributes.stop_price;
-  part.working_ns = part.extreme_ticks != 0 ? attributes.trailing_ns : attributes.working_ns;
+  part.working_ns = part.ExtremeTicks() != 0 ? attributes.trailing_ns : attributes.working_ns;
   part.trailing_delta = attributes.trailing_delta;
 }
 
@@ -166,7 +173,7 @@ inline OrderAttributes AttributesOf(const MigratedOrder& part) {
   OrderAttributes attributes{};
   attributes.stop_price = part.stop_ticks;
   attributes.trailing_delta = part.trailing_delta;
-  (part.extreme_ticks != 0 ? attributes.trailing_ns : attributes.working_ns) = part.working_ns;
+  (part.ExtremeTicks() != 0 ? attributes.trailing_ns : attributes.working_ns) = part.working_ns;
   return attributes;
 }
 

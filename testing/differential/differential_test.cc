@@ -103,8 +103,8 @@ class BuyerPaysRoundedDown final : public model::ModelEngine {
   using ModelEngine::ModelEngine;
 
  protected:
-  [[nodiscard]] model::Wide BuyerPays(const model::Symbol& symbol, std::int64_t price,
-                                      std::int64_t quantity) const override {
+  [[nodiscard]] model::Wide BuyerPays(const model::Symbol& symbol, const model::Order& /*buyer*/,
+                                      std::int64_t price, std::int64_t quantity) const override {
     return symbol.notional.Floor(price, quantity);
   }
 };

@@ -29,12 +29,16 @@ Notional::Notional(int quote_scale, int price_scale, int quantity_scale) {
   }
 }
 
+Wide Notional::Exact(Wide price_ticks, Wide quantity_lots) const {
+  return Multiply(Multiply(price_ticks, quantity_lots), numerator_);
+}
+
 Wide Notional::Floor(Wide price_ticks, Wide quantity_lots) const {
-  return Multiply(Multiply(price_ticks, quantity_lots), numerator_) / denominator_;
+  return Exact(price_ticks, quantity_lots) / denominator_;
 }
 
 Wide Notional::Ceil(Wide price_ticks, Wide quantity_lots) const {
-  const Wide whole = Multiply(Multiply(price_ticks, quantity_lots), numerator_);
+  const Wide whole = Exact(price_ticks, quantity_lots);
   return whole / denominator_ + (whole % denominator_ != 0 ? 1 : 0);
 }
 

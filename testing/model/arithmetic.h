@@ -45,6 +45,11 @@ class Notional {
 
   [[nodiscard]] Wide Floor(Wide price_ticks, Wide quantity_lots) const;
   [[nodiscard]] Wide Ceil(Wide price_ticks, Wide quantity_lots) const;
+  // The exact value, as a multiple of 1/denominator units, and such a value in whole units.
+  [[nodiscard]] Wide Exact(Wide price_ticks, Wide quantity_lots) const;
+  [[nodiscard]] Wide Floor(Wide exact) const { return RoundDown(exact, denominator_); }
+  [[nodiscard]] Wide Ceil(Wide exact) const { return RoundUp(exact, denominator_); }
+  [[nodiscard]] bool Rounds() const { return denominator_ != 1; }
 
   // The largest number of lots whose exact notional is at most `budget`. Requires price_ticks > 0.
   [[nodiscard]] Wide MaxLots(Wide budget, Wide price_ticks) const;

@@ -165,16 +165,16 @@ Clearing ModelEngine::FindClearing(const Symbol& symbol) const {
   }
   std::vector<Clearing> best;
   for (const std::int64_t price : prices) {
-    std::int64_t buys = 0;
-    std::int64_t sells = 0;
+    Wide buys = 0;
+    Wide sells = 0;
     for (const Order* order : orders) {
       buys += order->IsBuy() && order->price >= price ? order->leaves : 0;
       sells += !order->IsBuy() && order->price <= price ? order->leaves : 0;
     }
-    const Clearing one{price, std::min(buys, sells), buys - sells};
+    const Clearing one{price, Narrow(std::min(buys, sells)), buys - sells};
     const auto is_better = [](const Clearing& a, const Clearing& b) {
       return a.quantity != b.quantity ? a.quantity > b.quantity
-                                      : std::abs(a.surplus) < std::abs(b.surplus);
+                                      : Absolute(a.surplus) < Absolute(b.surplus);
     };
     if (!best.empty() && is_better(one, best.front())) {
       best.clear();

@@ -174,7 +174,7 @@ void EventWriter::AuctionReport(const EventAddress& address, std::int64_t ends_n
   Header(event, address);
   event.price(clearing.price)
       .quantity(clearing.quantity)
-      .surplus(clearing.surplus)
+      .surplus(Narrow(std::min<Wide>(clearing.surplus, INT64_MAX)))
       .earliestEndNs(ends_ns)
       .state(state);
   Add(bytes, event);

@@ -146,6 +146,11 @@ Reason ModelEngine::CheckListPlacement(Symbol& symbol, const ListRequest& reques
   if (FreeFor(symbol, orders[0]) < need) {
     return INSUFFICIENT_BALANCE;
   }
+  for (std::size_t i = 0; i < (request.has_working ? 1 : orders.size()); ++i) {
+    if (const Reason reason = CheckRoomAtPrice(symbol, orders[i]); reason != kPass) {
+      return reason;
+    }
+  }
   std::size_t open_lists = 0;
   for (const auto& [id, any] : symbols_) {
     open_lists += any.lists.size();
@@ -223,6 +228,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
     order.account = context_.account;
     order.leaves = one.quantity;
     order.created_ns = now_ns_;
+    order.rounds_once = RoundsOnce(symbol);
     order.list = list.id;
     order.has_lock = is_working;
     order.stage = request.has_working ? Stage::kPending : Stage::kUntriggered;
@@ -240,7 +246,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
     SetListLock(symbol, list, LockForLegs(symbol, list));
   } else {
     symbol.orders.at(first).stage = Stage::kBook;
-    Lock(symbol, symbol.orders.at(first), symbol.orders.at(first).leaves);
+    Lock(symbol, symbol.orders.at(first));
   }
   const auto report_new = [&](const Order& order) {
     ReportDetails details;
@@ -322,7 +328,7 @@ Wide ModelEngine::LockForLegs(const Symbol& symbol, const OrderList& list) const
   Wide need = 0;
   for (std::uint64_t id = list.first_order + (list.has_working ? 1 : 0); id < list.End(); ++id) {
     if (const auto leg = symbol.orders.find(id); leg != symbol.orders.end()) {
-      need = std::max(need, Multiply(leg->second.leaves, LockPerLot(symbol, leg->second)));
+      need = std::max(need, LockFor(symbol, leg->second, leg->second.leaves));
     }
   }
   return need;
@@ -343,7 +349,7 @@ void ModelEngine::TakeListLock(Symbol& symbol, Order& order) {
   SetListLock(symbol, list, 0);
   list.shares = false;
   order.has_lock = true;
-  Lock(symbol, order, order.leaves);
+  Lock(symbol, order);
 }
 
 void ModelEngine::KeepForLegs(Symbol& symbol, const Order& order, Wide received) {

@@ -23,6 +23,19 @@ StpMode EffectiveMode(const Order& taker) {
                            : sbe::SelfTradePrevention::DECREMENT;
 }
 
+// What the order pays or is due for one more fill: the growth of its rounded total.
+Wide QuoteOf(const Symbol& symbol, const Order& order, Wide price, Wide quantity) {
+  const Notional& notional = symbol.notional;
+  const Wide before = order.exact_total;
+  const Wide after = before + notional.Exact(price, quantity);
+  return order.IsBuy() ? notional.Ceil(after) - notional.Ceil(before)
+                       : notional.Floor(after) - notional.Floor(before);
+}
+
+void AddToTotal(const Symbol& symbol, Order& order, Wide price, Wide quantity) {
+  order.exact_total += order.rounds_once ? symbol.notional.Exact(price, quantity) : 0;
+}
+
 // The status of an order after a trade.
 OrderStatus StatusAfterTrade(const Order& order) {
   if (order.leaves > 0) {
@@ -46,8 +59,22 @@ bool ModelEngine::IsStpTransfer(const Order& maker, const Order& taker) {
          taker.list == 0;
 }
 
-Wide ModelEngine::BuyerPays(const Symbol& symbol, std::int64_t price, std::int64_t quantity) const {
-  return symbol.notional.Ceil(price, quantity);
+bool ModelEngine::RoundsOnce(const Symbol& symbol) const {
+  return rules_ >= 9 && symbol.notional.Rounds();
+}
+
+Wide ModelEngine::BuyerPays(const Symbol& symbol, const Order& buyer, std::int64_t price,
+                            std::int64_t quantity) const {
+  return QuoteOf(symbol, buyer, price, quantity);
+}
+
+ModelEngine::FillAmounts ModelEngine::AmountsOf(const Symbol& symbol, const Order& maker,
+                                                const Order& taker, std::int64_t price,
+                                                std::int64_t quantity) const {
+  const Wide pays = BuyerPays(symbol, taker.IsBuy() ? taker : maker, price, quantity);
+  const Wide due = QuoteOf(symbol, taker.IsBuy() ? maker : taker, price, quantity);
+  const bool has_fees = assets_.at(symbol.quote_asset).fee_account > 0;
+  return {.pays = pays, .gets = has_fees ? due : std::min(due, pays), .due = due};
 }
 
 Wide ModelEngine::Fee(Wide received, std::int32_t fee_ppm) const {
@@ -100,6 +127,7 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
   std::set<std::uint64_t> expired;
   std::uint64_t met = 0;
   Order taker = order;
+  taker.rounds_once = RoundsOnce(symbol);
   Execution execution;
   for (const auto& [maker_id, shown] : PartsInPriority(symbol, !taker.IsBuy())) {
     const Order& maker = symbol.orders.at(maker_id);
@@ -126,18 +154,20 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
         case sbe::SelfTradePrevention::DECREMENT:
           taker.leaves -= quantity;
           if (IsStpTransfer(maker, taker)) {
-            execution.cost += symbol.notional.Ceil(maker.price, quantity);
+            execution.cost += QuoteOf(symbol, taker, maker.price, quantity);
+            AddToTotal(symbol, taker, maker.price, quantity);
           }
           continue;
         default:  // the taker expires
           return execution;
       }
     }
-    const Wide cost = symbol.notional.Ceil(maker.price, quantity);
+    const Wide cost = QuoteOf(symbol, taker, maker.price, quantity);
+    AddToTotal(symbol, taker, maker.price, quantity);
     execution.quantity += quantity;
     execution.cost += cost;
     if (taker.HasBudget()) {
-      taker.budget -= taker.IsBuy() ? cost : symbol.notional.Floor(maker.price, quantity);
+      taker.budget -= cost;
       if (quantity < shown) {  // the budget is used up, so the order ends
         return execution;
       }
@@ -149,6 +179,9 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
 }
 
 EndReason ModelEngine::KillReason(const Symbol& symbol, const Order& order) {
+  if (IsLevelFull(symbol, order)) {
+    return sbe::EndReason::REJECTED;
+  }
   if (order.time_in_force != sbe::TimeInForce::FOK) {
     return sbe::EndReason::NONE;
   }
@@ -170,22 +203,57 @@ Balance& ModelEngine::LockedIn(const Symbol& symbol, const Order& order) {
   return BalanceOf(order.account, order.IsBuy() ? symbol.quote_asset : symbol.base_asset);
 }
 
-Wide ModelEngine::LockPerLot(const Symbol& symbol, const Order& order) const {
+Wide ModelEngine::LockFor(const Symbol& symbol, const Order& order, Wide lots) const {
   if (order.IsMarket() || symbol.is_contract) {
     return 0;
   }
-  return order.IsBuy() ? symbol.notional.Ceil(order.price, 1) : symbol.base_units_per_lot;
+  if (!order.IsBuy()) {
+    return Multiply(lots, symbol.base_units_per_lot);
+  }
+  return order.rounds_once ? QuoteOf(symbol, order, order.price, lots)
+                           : Multiply(lots, symbol.notional.Ceil(order.price, 1));
 }
 
-void ModelEngine::Lock(const Symbol& symbol, const Order& order, std::int64_t lots) {
-  const Wide amount = order.has_lock ? LockPerLot(symbol, order) * lots : 0;
+void ModelEngine::Lock(const Symbol& symbol, const Order& order) {
+  const Wide amount = order.has_lock ? LockFor(symbol, order, order.leaves) : 0;
   Balance& balance = LockedIn(symbol, order);
   balance.free -= amount;
   balance.locked += amount;
 }
 
 void ModelEngine::Release(const Symbol& symbol, const Order& order, std::int64_t lots) {
-  Lock(symbol, order, -lots);
+  const Wide amount = order.has_lock ? LockFor(symbol, order, order.leaves) -
+                                           LockFor(symbol, order, order.leaves - lots)
+                                     : 0;
+  Balance& balance = LockedIn(symbol, order);
+  balance.free += amount;
+  balance.locked -= amount;
+}
+
+void ModelEngine::Consume(const Symbol& symbol, Order& maker, Order& taker, std::int64_t price,
+                          std::int64_t quantity) {
+  for (Order* order : {&maker, &taker}) {
+    Release(symbol, *order, order->leaves);
+    AddToTotal(symbol, *order, price, quantity);
+    Order rest = *order;
+    rest.leaves -= quantity;
+    Lock(symbol, rest);
+  }
+}
+
+// `without`: the order that this one replaces.
+bool ModelEngine::IsLevelFull(const Symbol& symbol, const Order& order,
+                              std::uint64_t without) const {
+  if (!RoundsOnce(symbol) || !order.IsBuy() || !order.MayRest()) {
+    return false;
+  }
+  Wide total = order.leaves;
+  if (const auto level = symbol.bids.find(order.price); level != symbol.bids.end()) {
+    for (const std::uint64_t id : level->second) {
+      total += id == without ? 0 : symbol.orders.at(id).leaves;
+    }
+  }
+  return total > limits::kMaxAmount;
 }
 
 // ---- reports ----
@@ -253,9 +321,10 @@ void ModelEngine::AcceptAndMatch(Symbol& symbol, Order& order) {
   first_price_ = 0;
   order.id = ++symbol.last_order_id;
   order.created_ns = now_ns_;
+  order.rounds_once = RoundsOnce(symbol);
   order.working_ns = order.IsExtended() ? now_ns_ : 0;
   const EndReason killed = KillReason(symbol, order);
-  Lock(symbol, order, order.leaves);
+  Lock(symbol, order);
   ReportDetails details;
   details.exec_type = sbe::ExecType::NEW;
   details.status = sbe::OrderStatus::NEW;
@@ -352,8 +421,7 @@ ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Orde
                                               std::int64_t quantity, std::int64_t price) {
   Order& buyer = taker.IsBuy() ? taker : maker;
   Order& seller = taker.IsBuy() ? maker : taker;
-  const Wide pays = BuyerPays(symbol, price, quantity);
-  const Wide gets = symbol.notional.Floor(price, quantity);
+  const auto [pays, gets, due] = AmountsOf(symbol, maker, taker, price, quantity);
   const Wide base_units = symbol.base_units_per_lot * quantity;
   const auto fee_ppm = [&](const Order& order) {
     const Fees fees = FeesOf(accounts_.at(order.account), symbol);
@@ -375,8 +443,7 @@ ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Orde
   if (!maker.has_lock) {
     TakeListLock(symbol, maker);
   }
-  Release(symbol, buyer, quantity);
-  Release(symbol, seller, quantity);
+  Consume(symbol, maker, taker, price, quantity);
   BalanceOf(buyer.account, symbol.quote_asset).free -= pays - in_quote;
   BalanceOf(buyer.account, symbol.base_asset).free += base_units - buyer_fee;
   BalanceOf(seller.account, symbol.base_asset).free -= base_units - in_base;
@@ -391,8 +458,7 @@ ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Orde
 
 void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t quantity,
                        std::int64_t price) {
-  const Wide pays = BuyerPays(symbol, price, quantity);
-  const Wide gets = symbol.notional.Floor(price, quantity);
+  const auto [pays, gets, due] = AmountsOf(symbol, maker, taker, price, quantity);
   FillFees fees;
   if (symbol.is_contract) {
     Contracts(*this).BookMatch(symbol, maker, taker, quantity);
@@ -420,7 +486,7 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
     RemoveFromBook(symbol, maker_after);
   }
   if (taker.HasBudget()) {
-    taker.budget -= taker.IsBuy() ? pays : gets;
+    taker.budget -= taker.IsBuy() ? pays : due;
     // If the maker has something left, the budget limited the fill.
     taker.status = maker_after.shown > 0 || BudgetIsSpent(symbol, taker)
                        ? sbe::OrderStatus::FILLED
@@ -478,16 +544,17 @@ bool ModelEngine::Prevent(Symbol& symbol, Order& maker, Order& taker) {
   const std::uint64_t maker_id = maker.id;
   const std::uint64_t match = rules_ >= 5 ? symbol.last_execution_id + 1 : 0;
   const bool exchange = IsStpTransfer(maker, taker);
-  const Wide pays = exchange ? symbol.notional.Ceil(price, both) : Wide{0};
-  const Wide gets = exchange ? symbol.notional.Floor(price, both) : Wide{0};
+  const FillAmounts amounts =
+      exchange ? AmountsOf(symbol, maker, taker, price, both) : FillAmounts{};
+  const Wide pays = amounts.pays;
+  const Wide gets = amounts.gets;
   const std::uint32_t group =
       maker.account == taker.account ? 0 : accounts_.at(taker.account).trade_group;
   if (exchange) {
     const std::uint64_t buyer = taker.IsBuy() ? taker.account : maker.account;
     const std::uint64_t seller = taker.IsBuy() ? maker.account : taker.account;
     const Wide base_units = symbol.base_units_per_lot * both;
-    Release(symbol, maker, both);
-    Release(symbol, taker, both);
+    Consume(symbol, maker, taker, price, both);
     BalanceOf(buyer, symbol.quote_asset).free -= pays;
     BalanceOf(buyer, symbol.base_asset).free += base_units;
     BalanceOf(seller, symbol.base_asset).free -= base_units;

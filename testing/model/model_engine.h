@@ -61,7 +61,7 @@ class ModelEngine {
 
  protected:
   // §2: what the buyer pays for a fill.
-  [[nodiscard]] virtual Wide BuyerPays(const Symbol& symbol, std::int64_t price,
+  [[nodiscard]] virtual Wide BuyerPays(const Symbol& symbol, const Order& buyer, std::int64_t price,
                                        std::int64_t quantity) const;
   // §5: adds an order to the queue of its price.
   virtual void JoinQueue(Queue& queue, std::uint64_t order_id) const;
@@ -189,12 +189,28 @@ class ModelEngine {
   // at the last one.
   [[nodiscard]] bool BudgetIsSpent(Symbol& symbol, const Order& taker);
 
-  [[nodiscard]] Wide LockPerLot(const Symbol& symbol, const Order& order) const;
+  // §2: whether a new order's totals are rounded once.
+  [[nodiscard]] bool RoundsOnce(const Symbol& symbol) const;
+  // Computes both sides of a spot fill or transfer. `due` is `gets`, unless a unit is withheld.
+  struct FillAmounts {
+    Wide pays = 0;
+    Wide gets = 0;
+    Wide due = 0;
+  };
+  [[nodiscard]] FillAmounts AmountsOf(const Symbol& symbol, const Order& maker, const Order& taker,
+                                      std::int64_t price, std::int64_t quantity) const;
+  // Adds a fill to both orders' totals, and releases its part of their locks.
+  void Consume(const Symbol& symbol, Order& maker, Order& taker, std::int64_t price,
+               std::int64_t quantity);
+  [[nodiscard]] bool IsLevelFull(const Symbol& symbol, const Order& order,
+                                 std::uint64_t without = 0) const;
+  [[nodiscard]] Reason CheckRoomAtPrice(const Symbol& symbol, const OrderRequest& request) const;
+  [[nodiscard]] Wide LockFor(const Symbol& symbol, const Order& order, Wide lots) const;
   Balance& BalanceOf(std::uint64_t account, std::uint32_t asset);
   Balance& LockedIn(const Symbol& symbol, const Order& order);
-  // Moves the amount locked for `lots` of the order from free to locked; Release does the reverse.
+  // Lock moves what the order's leaves need from free to locked. Release frees `lots` of them.
   // MARKET orders lock nothing.
-  void Lock(const Symbol& symbol, const Order& order, std::int64_t lots);
+  void Lock(const Symbol& symbol, const Order& order);
   void Release(const Symbol& symbol, const Order& order, std::int64_t lots);
 
   void AddOpenNotional(const Order& order, ReportDetails& details);

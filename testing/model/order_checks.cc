@@ -226,9 +226,10 @@ Reason ModelEngine::CheckNotional(const Symbol& symbol, const OrderRequest& requ
     return NOTIONAL_TOO_LARGE;
   }
   if (!market) {
-    const Wide lock = request.side == sbe::Side::BUY
-                          ? Multiply(request.quantity, symbol.notional.Ceil(request.price, 1))
-                          : Multiply(request.quantity, symbol.base_units_per_lot);
+    const Wide lock =
+        request.side != sbe::Side::BUY ? Multiply(request.quantity, symbol.base_units_per_lot)
+        : RoundsOnce(symbol)           ? symbol.notional.Ceil(request.price, request.quantity)
+                             : Multiply(request.quantity, symbol.notional.Ceil(request.price, 1));
     if (lock > limits::kMaxAmount ||
         symbol.notional.Ceil(request.price, request.quantity) > limits::kMaxAmount) {
       return NOTIONAL_TOO_LARGE;
@@ -323,10 +324,18 @@ Reason ModelEngine::CheckSteps23To26(Symbol& symbol, const OrderRequest& request
   if (const Reason reason = CheckSteps23To24(symbol, request); reason != kPass) {
     return reason;
   }
-  return FreeFor(symbol, request) < FundsFor(symbol, request)
-             ? INSUFFICIENT_BALANCE
-             : CheckStep26(symbol,
-                           rules_ < 9 || AsOrder(request, 0).MayRest() || request.HasTrigger());
+  if (FreeFor(symbol, request) < FundsFor(symbol, request)) {
+    return INSUFFICIENT_BALANCE;
+  }
+  if (const Reason reason = CheckRoomAtPrice(symbol, request); reason != kPass) {
+    return reason;
+  }
+  return CheckStep26(symbol, rules_ < 9 || AsOrder(request, 0).MayRest() || request.HasTrigger());
+}
+
+Reason ModelEngine::CheckRoomAtPrice(const Symbol& symbol, const OrderRequest& request) const {
+  return !request.HasTrigger() && IsLevelFull(symbol, AsOrder(request, 0)) ? QUANTITY_TOO_LARGE
+                                                                           : kPass;
 }
 
 Reason ModelEngine::CheckSteps23To24(const Symbol& symbol, const OrderRequest& request) const {
@@ -360,7 +369,8 @@ Reason ModelEngine::CheckStep26(const Symbol& symbol, bool needs_slot) const {
 
 // Step 25.
 Wide ModelEngine::FundsFor(const Symbol& symbol, const OrderRequest& request) {
-  const Order order = AsOrder(request, context_.account);
+  Order order = AsOrder(request, context_.account);
+  order.rounds_once = RoundsOnce(symbol);
   if (!order.IsBuy()) {
     const Wide lots = order.HasBudget() ? WouldExecute(symbol, order).quantity : order.quantity;
     return Multiply(lots, symbol.base_units_per_lot);
@@ -369,7 +379,7 @@ Wide ModelEngine::FundsFor(const Symbol& symbol, const OrderRequest& request) {
     return order.quote_quantity;
   }
   return order.IsMarket() ? WouldExecute(symbol, order).cost
-                          : Multiply(order.quantity, LockPerLot(symbol, order));
+                          : LockFor(symbol, order, order.quantity);
 }
 
 Wide ModelEngine::FreeFor(const Symbol& symbol, const OrderRequest& request) {
@@ -386,7 +396,7 @@ Wide ModelEngine::FreedByCancel(Symbol& symbol, const Order& cancelled, Side sid
     const auto found = symbol.orders.find(id);
     if (found != symbol.orders.end() && found->second.side == side) {
       const Order& order = found->second;
-      freed += order.has_lock ? Multiply(order.leaves, LockPerLot(symbol, order)) : 0;
+      freed += order.has_lock ? LockFor(symbol, order, order.leaves) : 0;
       freed += list != nullptr && id + 1 == end ? list->locked : 0;
     }
   }

@@ -411,6 +411,7 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
     return Reject(WRONG_HOLDING_SIDE, before.id);
   }
   Order after = before;
+  after.rounds_once = RoundsOnce(symbol);
   after.price = codec.newPrice() != 0 ? codec.newPrice() : before.price;
   after.peg = symbol.is_contract ? 0 : before.peg;
   if (rules_ >= 8 && codec.newPrice() == 0 && codec.peg() != 0) {
@@ -471,10 +472,13 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
     }
   }
   crosses = crosses && !symbol.IsCollecting();
-  const Wide old_lock = LockPerLot(symbol, before) * before.leaves;
-  const Wide new_lock = Multiply(LockPerLot(symbol, after), after.leaves);
+  const Wide old_lock = LockFor(symbol, before, before.leaves);
+  const Wide new_lock = LockFor(symbol, after, after.leaves);
   if (new_lock > LockedIn(symbol, before).free + old_lock) {
     return Reject(INSUFFICIENT_BALANCE, before.id);
+  }
+  if ((new_price || after.leaves > before.leaves) && IsLevelFull(symbol, after, before.id)) {
+    return Reject(QUANTITY_TOO_LARGE, before.id);
   }
   if (rules_ >= 8 && after.display != 0 && after.quantity > before.quantity &&
       after.quantity > Wide{after.display} * 100) {
@@ -487,7 +491,7 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
 
   RemoveFromBook(symbol, before);
   Release(symbol, before, before.leaves);
-  Lock(symbol, after, after.leaves);
+  Lock(symbol, after);
   after.status = after.OpenStatus();
   ReportDetails details;
   details.exec_type = sbe::ExecType::REPLACED;

@@ -210,7 +210,7 @@ Status ModelEngine::Audit() {
         for (const auto& [order_id, order] : symbol.orders) {
           const std::uint32_t locked_asset = order.IsBuy() ? symbol.quote_asset : symbol.base_asset;
           if (order.account == id && locked_asset == asset_id) {
-            locks += order.has_lock ? LockPerLot(symbol, order) * order.leaves : 0;
+            locks += order.has_lock ? LockFor(symbol, order, order.leaves) : 0;
           }
         }
         for (const auto& [list_id, list] : symbol.lists) {

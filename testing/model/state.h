@@ -135,6 +135,8 @@ struct Order : OrderRequest {
   std::int64_t trailing_ns = 0;  // when trailing started
   std::uint64_t list = 0;        // order list id; 0: none
   bool has_lock = true;          // false: its order list holds the lock
+  bool rounds_once = false;      // §2
+  Wide exact_total = 0;          // of the fills since it rounds once: see Notional::Exact
   // Contracts only.
   bool is_forced = false;
   std::int64_t bound = 0;          // the worst price of a MARKET order; 0: none
@@ -173,7 +175,7 @@ struct Order : OrderRequest {
 struct Clearing {
   std::int64_t price = 0;
   std::int64_t quantity = 0;
-  std::int64_t surplus = 0;  // buy quantity minus sell quantity
+  Wide surplus = 0;  // buy quantity minus sell quantity
 };
 
 using Queue = std::list<std::uint64_t>;  // order ids, oldest first

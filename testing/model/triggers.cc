@@ -188,7 +188,7 @@ void ModelEngine::ApplyPegPrice(Symbol& symbol, Order& order) {
   }
   Release(symbol, order, order.leaves);
   order.price = price;
-  Lock(symbol, order, order.leaves);
+  Lock(symbol, order);
   if (!order.has_lock) {
     OrderList& list = *ListOf(symbol, order);
     SetListLock(symbol, list, LockForLegs(symbol, list));
@@ -198,10 +198,12 @@ void ModelEngine::ApplyPegPrice(Symbol& symbol, Order& order) {
 void ModelEngine::MakeMarketOrder(const Symbol& symbol, Order& order) {
   Release(symbol, order, order.leaves);
   const Wide last = symbol.last_trade_price;
-  const Wide per_lot = LockedIn(symbol, order).free / order.leaves;
+  const Wide funds = LockedIn(symbol, order).free;
   const auto is_allowed = [&](std::int64_t price) {
     const Wide up = symbol.filters.bid_up_ppm;
-    return symbol.notional.Ceil(price, 1) <= per_lot &&
+    Order priced = order;
+    priced.price = price;
+    return LockFor(symbol, priced, order.leaves) <= funds &&
            (up == 0 || Wide{price} * limits::kPpm <= last * up);
   };
   std::int64_t highest = 0;
@@ -210,7 +212,7 @@ void ModelEngine::MakeMarketOrder(const Symbol& symbol, Order& order) {
   }
   const Wide lowest = RoundUp(last * symbol.filters.ask_down_ppm, limits::kPpm);
   order.price = Narrow(std::clamp<Wide>(order.IsBuy() ? highest : lowest, 1, limits::kMaxAmount));
-  Lock(symbol, order, order.leaves);
+  Lock(symbol, order);
 }
 
 void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) {
@@ -220,6 +222,7 @@ void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) 
   order.account = context_.account;
   order.leaves = request.quantity;
   order.created_ns = now_ns_;
+  order.rounds_once = RoundsOnce(symbol);
   order.stage = Stage::kUntriggered;
   if (order.trigger == 0) {
     order.extreme =
@@ -227,7 +230,7 @@ void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) 
                       : symbol.last_trade_price;
     order.trailing_ns = now_ns_;
   }
-  Lock(symbol, order, order.leaves);
+  Lock(symbol, order);
   symbol.orders[order.id] = order;
   ReportDetails details;
   details.exec_type = sbe::ExecType::NEW;
@@ -284,7 +287,7 @@ void ModelEngine::CheckTriggers(Symbol& symbol, std::int64_t trade_price, bool o
     if (order.delta != 0 && !order.HasClientLimit() && !symbol.is_contract) {
       Release(symbol, order, order.leaves);
       order.price = LimitOf(symbol, order, falls ? -trigger : trigger);
-      Lock(symbol, order, order.leaves);
+      Lock(symbol, order);
     }
     symbol.next.push_back(id);
   }
@@ -336,7 +339,8 @@ void ModelEngine::RunTriggered(Symbol& symbol) {
     if (next.peg != 0) {
       ApplyPegPrice(symbol, next);
     }
-    if (!next.has_lock && !symbol.IsCollecting() && symbol.Crosses(next.IsBuy(), next.price)) {
+    if (!next.has_lock && ((!symbol.IsCollecting() && symbol.Crosses(next.IsBuy(), next.price)) ||
+                           IsLevelFull(symbol, next))) {
       TakeListLock(symbol, next);
       ExpireOther(symbol, next);
     }

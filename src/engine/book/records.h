@@ -78,7 +78,8 @@ struct Order {
   std::uint8_t time_in_force;
   std::uint8_t self_trade_prevention;
   std::uint8_t client_id_length;
-  Stage stage : 7;
+  Stage stage : 6;
+  bool rounds_once : 1;  // whether it has a row in the CarryTable
   bool is_extended : 1;  // whether it has a row in the AttributeTable
   SymbolSlot symbol;
   // ---- second line ----

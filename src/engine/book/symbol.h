@@ -100,6 +100,12 @@ struct Clearing {
   std::int64_t surplus = 0;  // unfilled buy lots minus unfilled sell lots at this price
 };
 
+// An order's share of a fill, and its carry afterwards: see CarryTable.
+struct Rounded {
+  Int128 quote;
+  std::int64_t carry;
+};
+
 struct Symbol {
   SymbolRecord record;
   OrderBounds bounds;
@@ -107,6 +113,7 @@ struct Symbol {
   bool reprices_fast;  // open for orders, and without a band
   bool is_contract;    // a perpetual contract, whose orders lock no funds
   bool has_limits;
+  bool rounds_once;            // not IsExact, and the rules round the totals of a new order once
   std::uint32_t bought_asset;  // slot of the asset in which a buyer pays fees
   std::int64_t base_units_per_lot;
   // Quote units of one lot at a price of one tick, as a fraction; one of the two numbers is 1.
@@ -240,18 +247,39 @@ struct Symbol {
                      : static_cast<std::int64_t>(CeilNotional128(price_ticks, lots));
   }
 
-  // What an order of `side` locks for `lots` at its limit price: quote units (rounded up for each
-  // lot) or base units.
-  [[nodiscard]] Int128 Lock128(std::uint8_t side, std::int64_t price_ticks,
-                               std::int64_t lots) const {
+  // What an order of `side` with this carry pays or receives for a fill, so that its total is the
+  // exact total, rounded up for a buyer and down for a seller. Requires !IsExact().
+  [[nodiscard]] Rounded RoundOnce(std::uint8_t side, std::int64_t price_ticks, std::int64_t lots,
+                                  std::int64_t carry) const {
+    const std::int64_t max_carry = notional_denominator - 1;
+    const Int128 sum = Int128{price_ticks} * lots + (side == kBuy ? max_carry - carry : carry);
+    const Int128 quote = sum / notional_denominator;
+    const auto rest = static_cast<std::int64_t>(sum - quote * notional_denominator);
+    return {.quote = quote, .carry = side == kBuy ? max_carry - rest : rest};
+  }
+
+  [[nodiscard]] bool IsCarry(std::int64_t carry) const {
+    return carry >= 0 && carry < notional_denominator;
+  }
+
+  // What a new order of `side` locks for `lots` at its limit price, in quote or base units.
+  // state/order_locks.h has the lock of an open order.
+  [[nodiscard]] Int128 NewLock128(std::uint8_t side, std::int64_t price_ticks,
+                                  std::int64_t lots) const {
+    return rounds_once && side == kBuy ? CeilNotional128(price_ticks, lots)
+                                       : LockByLot128(side, price_ticks, lots);
+  }
+  // The lock of an order that does not round once: the same whole number of units for each lot.
+  [[nodiscard]] Int128 LockByLot128(std::uint8_t side, std::int64_t price_ticks,
+                                    std::int64_t lots) const {
     if (side == kSell) {
       return static_cast<Int128>(base_units_per_lot) * lots;
     }
     const Int128 unit = CeilNotional128(price_ticks, 1);
     return unit > limits::kMaxAmount ? unit : unit * lots;
   }
-  [[nodiscard]] std::int64_t Lock(std::uint8_t side, std::int64_t price_ticks,
-                                  std::int64_t lots) const {
+  [[nodiscard]] std::int64_t LockByLot(std::uint8_t side, std::int64_t price_ticks,
+                                       std::int64_t lots) const {
     if (!IsExact()) {
       return (side == kSell ? base_units_per_lot : CeilNotional(price_ticks, 1)) * lots;
     }

@@ -31,6 +31,17 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
   std::int64_t leaves = request.quantity_lots;
   Int128 budget = request.quote_quantity;
   Executable found;
+  std::int64_t carry = 0;
+  // What the taker pays or receives for its next fill.
+  const auto quote_of = [&](std::uint8_t side, std::int64_t price_ticks, std::int64_t lots) {
+    if (!symbol.rounds_once) {
+      return side == kBuy ? symbol.CeilNotional128(price_ticks, lots)
+                          : symbol.FloorNotional128(price_ticks, lots);
+    }
+    const Rounded rounded = symbol.RoundOnce(side, price_ticks, lots, carry);
+    carry = rounded.carry;
+    return rounded.quote;
+  };
 
   const BookHalf& half = symbol.Side(buys ? kSell : kBuy);
   for (LevelAt at = half.best; at.slot != 0; at = book.NextWorse(half, at)) {
@@ -72,14 +83,13 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
         const bool shrinks = request.self_trade_prevention >= kDecrement && !request.IsBudget();
         const std::int64_t lost = shrinks ? std::min(leaves, shown) : 0;
         if (lost != 0 && TransfersInstead(orders, maker, account, request.self_trade_prevention)) {
-          found.quote += symbol.CeilNotional128(at.price_ticks, lost);
+          found.quote += quote_of(request.side, at.price_ticks, lost);
         }
         leaves -= lost;
         return shrinks || request.self_trade_prevention == kExpireMaker;
       }
       const std::int64_t lots = std::min(wanted, shown);
-      const Int128 quote = buys ? symbol.CeilNotional128(at.price_ticks, lots)
-                                : symbol.FloorNotional128(at.price_ticks, lots);
+      const Int128 quote = quote_of(request.side, at.price_ticks, lots);
       found.lots += lots;
       found.quote += quote;
       leaves -= lots;
@@ -114,6 +124,12 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
     }
   }
   return found;
+}
+
+bool HasRoomForBid(const OrderBook& book, const Symbol& symbol, std::int64_t price_ticks,
+                   std::int64_t lots) {
+  const std::uint32_t level = book.FindLevel(symbol.Side(kBuy), price_ticks);
+  return level == 0 || lots <= limits::kMaxAmount - book.Level(level).total_lots;
 }
 
 std::int64_t FindPegPrice(const OrderBook& book, const Symbol& symbol, std::uint8_t side,

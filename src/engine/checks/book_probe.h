@@ -46,6 +46,24 @@ enum class ProbeDepth : std::uint8_t {
 [[nodiscard]] bool TransfersInstead(const OrderTable& orders, OrderSlot maker, AccountSlot account,
                                     std::uint8_t mode);
 
+// Whether the bids at this price, with `lots` more, total at most kMaxAmount. A lot may cost far
+// less than one quote unit, so the buyers' funds alone do not bound that total.
+[[nodiscard, gnu::noinline]] bool HasRoomForBid(const OrderBook& book, const Symbol& symbol,
+                                                std::int64_t price_ticks, std::int64_t lots);
+// Whether a new order would be a bid without room at its price. A stop is checked when it triggers.
+[[nodiscard]] inline bool IsLevelFull(const OrderTable& orders, const Symbol& symbol,
+                                      const OrderRequest& request) {
+  return symbol.rounds_once && request.side == kBuy && request.MayRest() && !request.HasTrigger() &&
+         !HasRoomForBid(orders.book(), symbol, request.price_ticks, request.quantity_lots);
+}
+// The same for an open order that is about to enter the book.
+[[nodiscard]] inline bool IsLevelFull(const OrderTable& orders, const Symbol& symbol,
+                                      OrderSlot slot) {
+  const Order& order = orders[slot];
+  return symbol.rounds_once && order.side == kBuy && order.time_in_force == kGoodTillCancel &&
+         !HasRoomForBid(orders.book(), symbol, order.price_ticks, orders.OpenLots(slot));
+}
+
 // The current price of the level that `peg` (a Peg::Byte) names; 0 if the book has no such level.
 [[nodiscard]] std::int64_t FindPegPrice(const OrderBook& book, const Symbol& symbol,
                                         std::uint8_t side, std::uint8_t peg);

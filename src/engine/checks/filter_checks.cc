@@ -63,7 +63,7 @@ RejectReason CheckNotional(const Symbol& symbol, std::uint8_t side, std::int64_t
   // Without rounding, a buy order locks and pays exactly the notional.
   const bool fits = (symbol.IsExact() && side == kBuy) ||
                     (symbol.CeilNotional128(price, quantity) <= limits::kMaxAmount &&
-                     symbol.Lock128(side, price, quantity) <= limits::kMaxAmount);
+                     symbol.NewLock128(side, price, quantity) <= limits::kMaxAmount);
   return fits ? RejectReason::NONE : RejectReason::NOTIONAL_TOO_LARGE;
 }
 

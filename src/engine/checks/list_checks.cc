@@ -98,10 +98,16 @@ RejectReason CheckListPlacement(const EngineState& state, const OrderParties& pa
     if (request.type == kLimitMaker && symbol.Crosses(request.side, request.price_ticks)) {
       return RejectReason::WOULD_TAKE_LIQUIDITY;
     }
-    need = std::max(need, symbol.Lock128(request.side, request.price_ticks, request.quantity_lots));
+    need =
+        std::max(need, symbol.NewLock128(request.side, request.price_ticks, request.quantity_lots));
   }
   if (need > state.ledger.Of(parties.account, symbol.LockedAsset(list.orders[0].side)).free) {
     return RejectReason::INSUFFICIENT_BALANCE;
+  }
+  if (std::ranges::any_of(list.Immediate(), [&](const OrderRequest& request) {
+        return IsLevelFull(orders, symbol, request);
+      })) {
+    return RejectReason::QUANTITY_TOO_LARGE;
   }
   const auto stops =
       std::ranges::count_if(std::span(list.orders).first(list.count), &OrderRequest::HasTrigger);

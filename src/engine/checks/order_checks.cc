@@ -5,6 +5,7 @@
 #include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/placement_checks.h"
+#include "engine/state/order_locks.h"
 #include "protocol/text/client_order_id.h"
 
 namespace lockstep {
@@ -155,8 +156,10 @@ RejectReason CheckAmendment(const EngineState& state, OrderSlot slot, std::int64
                                        : RejectReason::NONE;
 }
 
-RejectReason CheckReplacement(const EngineState& state, const Symbol& symbol, const Order& order,
+RejectReason CheckReplacement(const EngineState& state, const Symbol& symbol, OrderSlot slot,
                               Replacement& replacement) {
+  const OrderTable& orders = state.orders;
+  const Order& order = orders[slot];
   const std::int64_t new_price = replacement.price_ticks;
   const std::int64_t new_quantity = replacement.quantity_lots;
   if (new_price == order.price_ticks && new_quantity == replacement.old_quantity_lots) {
@@ -183,17 +186,28 @@ RejectReason CheckReplacement(const EngineState& state, const Symbol& symbol, co
   replacement.leaves_lots = new_quantity - gone;
   const std::int64_t extra_lots = new_quantity - replacement.old_quantity_lots;
   if (symbol.has_limits && order.side == kBuy && extra_lots > 0) [[unlikely]] {
-    const Int128 buy_lots = state.orders.pairs.Counts(order.account_symbol).buy_lots + extra_lots;
+    const Int128 buy_lots = orders.pairs.Counts(order.account_symbol).buy_lots + extra_lots;
     if (ExceedsMaxPosition(state, order.account, symbol, buy_lots)) {
       return RejectReason::POSITION_TOO_LARGE;
     }
   }
+  const bool is_rounded_bid = symbol.rounds_once && order.side == kBuy;
+  const std::int64_t lock =
+      is_rounded_bid
+          ? static_cast<std::int64_t>(
+                symbol.RoundOnce(kBuy, new_price, replacement.leaves_lots, orders.carries.Of(slot))
+                    .quote)
+          : symbol.LockByLot(order.side, new_price, replacement.leaves_lots);
   replacement.extra_lock =
-      symbol.Lock(order.side, new_price, replacement.leaves_lots) -
-      symbol.Lock(order.side, order.price_ticks, replacement.old_quantity_lots - gone);
+      lock - LockFor(orders, symbol, slot, replacement.old_quantity_lots - gone);
   const Balance& balance = state.ledger.Of(order.account, symbol.LockedAsset(order.side));
-  return replacement.extra_lock <= balance.free ? RejectReason::NONE
-                                                : RejectReason::INSUFFICIENT_BALANCE;
+  if (replacement.extra_lock > balance.free) {
+    return RejectReason::INSUFFICIENT_BALANCE;
+  }
+  const std::int64_t added = new_price == order.price_ticks ? extra_lots : replacement.leaves_lots;
+  return is_rounded_bid && added > 0 && !HasRoomForBid(orders.book(), symbol, new_price, added)
+             ? RejectReason::QUANTITY_TOO_LARGE
+             : RejectReason::NONE;
 }
 
 OrderLookup FindOwnOrder(const OrderTable& orders, const OrderParties& parties, std::uint64_t id,

@@ -32,7 +32,7 @@ namespace lockstep {
 
 // Checks a ReplaceOrder of a resting order, and fills in the rest of `replacement`.
 [[nodiscard]] RejectReason CheckReplacement(const EngineState& state, const Symbol& symbol,
-                                            const Order& order, Replacement& replacement);
+                                            OrderSlot slot, Replacement& replacement);
 
 struct OrderLookup {
   OrderSlot slot = kNoOrder;

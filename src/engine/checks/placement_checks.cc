@@ -18,6 +18,9 @@ RejectReason CheckSpotPlacement(const EngineState& state, const OrderParties& pa
       RequiredFunds(state, parties.account, symbol, request, ProbeDepth::kAffordable)) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
+  if (IsLevelFull(state.orders, symbol, request)) [[unlikely]] {
+    return RejectReason::QUANTITY_TOO_LARGE;
+  }
   if (request.HasTrigger() && !HasShareOfStops(state, parties, 1)) [[unlikely]] {
     return RejectReason::TOO_MANY_TRIGGER_ORDERS;
   }
@@ -69,7 +72,7 @@ RejectReason CheckCapacity(const EngineState& state, const OrderParties& parties
 Int128 RequiredFunds(const EngineState& state, AccountSlot account, const Symbol& symbol,
                      const OrderRequest& request, ProbeDepth depth) {
   if (request.type != kMarket) {
-    return symbol.Lock128(request.side, request.price_ticks, request.quantity_lots);
+    return symbol.NewLock128(request.side, request.price_ticks, request.quantity_lots);
   }
   if (request.side == kBuy) {
     return request.quote_quantity > 0 ? Int128{request.quote_quantity}

@@ -309,7 +309,7 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
                                             : ReplaceOptions());
   } else {
     reason =
-        peg != 0 ? RejectReason::INVALID_PEG : CheckReplacement(state_, symbol, order, replacement);
+        peg != 0 ? RejectReason::INVALID_PEG : CheckReplacement(state_, symbol, slot, replacement);
   }
   if (reason == RejectReason::NONE && attributes.IsIceberg(slot)) [[unlikely]] {
     reason = CheckIcebergReplacement(state_, slot, replacement);

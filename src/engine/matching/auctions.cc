@@ -208,15 +208,15 @@ Clearing Auctions::FindClearing(const Symbol& symbol) const {
   // The prices with the highest volume and, among those, the smallest imbalance.
   struct Candidates {
     std::int64_t lots = 0;
-    std::int64_t imbalance = 0;
+    Int128 imbalance = 0;
     std::int64_t highest = 0;
-    std::int64_t surplus_at_highest = 0;  // demand minus supply
+    Int128 surplus_at_highest = 0;  // demand minus supply
     std::int64_t lowest = 0;
-    std::int64_t surplus_at_lowest = 0;
+    Int128 surplus_at_lowest = 0;
     std::int64_t turn = 0;  // the lowest price with the same surplus as the highest
   } best;
   LevelAt bid = best_bid;
-  std::int64_t demand = 0;  // at the current price and above
+  Int128 demand = 0;  // at the current price and above; a lot may lock far less than one unit
   for (std::int64_t high = best_bid.price_ticks; high >= asks.best.price_ticks;) {
     if (bid.slot != 0 && bid.price_ticks == high) {
       demand += book.Level(bid.slot).total_lots;
@@ -224,9 +224,9 @@ Clearing Auctions::FindClearing(const Symbol& symbol) const {
     }
     const std::int64_t ask_price = orders[stack[depth - 1]].price_ticks;
     const std::int64_t low = bid.slot != 0 ? std::max(ask_price, bid.price_ticks + 1) : ask_price;
-    const std::int64_t lots = std::min(demand, supply);
-    const std::int64_t surplus = demand - supply;
-    const std::int64_t imbalance = std::max(demand, supply) - lots;
+    const auto lots = static_cast<std::int64_t>(std::min<Int128>(demand, supply));
+    const Int128 surplus = demand - supply;
+    const Int128 imbalance = std::max<Int128>(demand, supply) - lots;
     if (lots > best.lots || (lots == best.lots && imbalance < best.imbalance)) {
       best = {.lots = lots,
               .imbalance = imbalance,
@@ -254,9 +254,10 @@ Clearing Auctions::FindClearing(const Symbol& symbol) const {
                              : best.surplus_at_lowest < 0
                                  ? best.lowest
                                  : std::clamp(last != 0 ? last : middle, best.lowest, best.highest);
+  const Int128 surplus = price >= best.turn ? best.surplus_at_highest : best.surplus_at_lowest;
   return {.price_ticks = price,
           .lots = best.lots,
-          .surplus = price >= best.turn ? best.surplus_at_highest : best.surplus_at_lowest};
+          .surplus = static_cast<std::int64_t>(std::min<Int128>(surplus, INT64_MAX))};
 }
 
 // ---- the trades ----

@@ -26,7 +26,7 @@ void ContingentOrders::Place(OrderParties& parties, const OrderListRequest& requ
   const Order& first = orders[slots[0]];
 
   if (request.has_working) {
-    state_.LockFunds(symbol, first, first.leaves_lots);
+    state_.ResizeLock(symbol, slots[0], 0, first.leaves_lots);
     for (std::size_t index = 1; index < request.count; ++index) {
       reporter_.ReportOrder(symbol, orders[slots[index]],
                             {.type = ExecType::NEW, .status = OrderStatus::PENDING_NEW});
@@ -84,9 +84,9 @@ Int128 ContingentOrders::LegsNeed(const OrderList& list) const {
   Int128 need = 0;
   for (const OrderSlot slot : std::span(list.orders).subspan(list.has_working ? 1 : 0)) {
     if (slot != 0) {
-      const Order& leg = state_.orders[slot];
-      need = std::max(need, state_.symbols[leg.symbol].Lock128(leg.side, leg.price_ticks,
-                                                               state_.orders.OpenLots(slot)));
+      const OrderTable& orders = state_.orders;
+      need = std::max(need, LockFor128(orders, state_.symbols[orders[slot].symbol], slot,
+                                       orders.OpenLots(slot)));
     }
   }
   return need;
@@ -115,9 +115,9 @@ void ContingentOrders::TakeOverLock(OrderSlot slot) {
   const Order& order = orders[slot];
   const Symbol& symbol = state_.symbols[order.symbol];
   const std::uint32_t list = orders.attributes.ListOf(slot);
-  state_.ledger.Lock(order.account, symbol.LockedAsset(order.side),
-                     symbol.Lock(order.side, order.price_ticks, orders.OpenLots(slot)) -
-                         orders.lists[list].locked);
+  state_.ledger.Lock(
+      order.account, symbol.LockedAsset(order.side),
+      LockFor(orders, symbol, slot, orders.OpenLots(slot)) - orders.lists[list].locked);
   orders.lists.SetLock(list, 0, false);
 }
 

@@ -76,14 +76,12 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
     Label(state, symbol, slot, request.attributes.strategy);
   }
 
-  const std::int64_t unit_lock =
-      request.type == kMarket ? 0 : symbol.Lock(request.side, request.price_ticks, 1);
   const EndReason killed =
       request.time_in_force == kFillOrKill
           ? KillReason(ProbeBook(state, account, symbol, request), request.quantity_lots)
           : EndReason::NONE;
-  if (unit_lock != 0) {
-    state.ledger.Lock(account, symbol.LockedAsset(order.side), unit_lock * order.leaves_lots);
+  if (request.type != kMarket) {
+    state.ResizeLock(symbol, slot, 0, order.leaves_lots);
   }
   reporter_.ReportOrder(symbol, order,
                         {.type = ExecType::NEW,
@@ -101,8 +99,7 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
               .account = account,
               .budget = request.quote_quantity,
               .is_budget = request.IsBudget(),
-              .quote_quantity = request.quote_quantity,
-              .unit_lock = unit_lock};
+              .quote_quantity = request.quote_quantity};
   if (killed != EndReason::NONE) {
     ExpireTaker(taker, killed);
     return;
@@ -115,7 +112,7 @@ void Matcher::PlaceExtended(OrderParties& parties, const OrderRequest& request) 
   Symbol& symbol = state_.symbols[parties.symbol];
   const OrderSlot slot = state_.CreateOrder(parties, request);
   const Order& order = state_.orders[slot];
-  state_.LockFunds(symbol, order, order.leaves_lots);
+  state_.ResizeLock(symbol, slot, 0, order.leaves_lots);
   state_.orders.Accept(slot, request.attributes,
                        order.HasTrigger() ? Stage::kWaiting : Stage::kBook, 0);
   if (order.HasTrigger()) {
@@ -144,8 +141,10 @@ Taker Matcher::Submit(Symbol& symbol, OrderSlot slot) {
   const EndReason killed =
       order.time_in_force == kFillOrKill ? KillReason(probe(), order.leaves_lots) : EndReason::NONE;
   Taker taker = Taker::Attached(state_.orders, symbol, slot);
-  if (order.time_in_force == kGoodTillCancel &&
-      (!symbol.Crosses(order.side, order.price_ticks) || symbol.IsInAuction())) {
+  if (IsLevelFull(state_.orders, symbol, slot)) [[unlikely]] {
+    ExpireTaker(taker, EndReason::REJECTED);
+  } else if (order.time_in_force == kGoodTillCancel &&
+             (!symbol.Crosses(order.side, order.price_ticks) || symbol.IsInAuction())) {
     Rest(symbol, slot, true);
   } else if (killed != EndReason::NONE) {
     ExpireTaker(taker, killed);
@@ -218,7 +217,7 @@ void Matcher::Fill(Taker& taker, OrderSlot maker_slot, std::int64_t lots, std::i
   const bool taker_buys = order.side == kBuy;
   const bool is_extended = order.is_extended || maker.is_extended;
 
-  Settlement s = PriceFill(symbol, price, lots);
+  Settlement s = PriceFill(state, taker, maker_slot, price, lots);
   if (is_extended && symbol.is_contract) [[unlikely]] {
     perpetuals_->Settle(taker, maker_slot, price, s);
   } else {
@@ -231,6 +230,11 @@ void Matcher::Fill(Taker& taker, OrderSlot maker_slot, std::int64_t lots, std::i
     SettleSpot(state.ledger, taker, maker, s);
     if (is_extended) [[unlikely]] {
       lists_.AfterSettlement(taker, maker_slot, s);
+    }
+    if (!symbol.IsExact()) [[unlikely]] {
+      KeepCarries(state.orders, taker, maker_slot, s);
+      // The budget falls as ProbeBook has predicted, whatever the fee account holds.
+      taker.budget -= !taker_buys && s.is_unit_withheld ? 1 : 0;
     }
   }
 
@@ -310,7 +314,7 @@ void Matcher::Rest(Symbol& symbol, OrderSlot slot, bool is_attached) {
 }
 
 void Matcher::ExpireTaker(const Taker& taker, EndReason reason) {
-  UnlockTaker(taker, taker.is_budget ? 0 : taker.order->leaves_lots);
+  UnlockTaker(taker, taker.order->leaves_lots, 0);
   OrderReport report = OrderReport::Expired(reason);
   report.quote_quantity = taker.quote_quantity;
   reporter_.ReportOrder(*taker.symbol, *taker.order, report);
@@ -326,10 +330,9 @@ void Matcher::EndTaker(const Taker& taker, OrderStatus status) {
   }
 }
 
-void Matcher::UnlockTaker(const Taker& taker, std::int64_t lots) {
-  if (taker.unit_lock != 0 && lots != 0) {
-    state_.ledger.Lock(taker.account, taker.symbol->LockedAsset(taker.order->side),
-                       -taker.unit_lock * lots);
+void Matcher::UnlockTaker(const Taker& taker, std::int64_t old_lots, std::int64_t new_lots) {
+  if (taker.order->price_ticks != 0) {
+    state_.ResizeLock(*taker.symbol, taker.slot, old_lots, new_lots);
   }
 }
 

@@ -90,7 +90,7 @@ class Matcher {
   void FinishTaker(const Taker& taker);
   void Rest(Symbol& symbol, OrderSlot slot, bool is_attached);
   void ExpireTaker(const Taker& taker, EndReason reason);
-  void UnlockTaker(const Taker& taker, std::int64_t lots);
+  void UnlockTaker(const Taker& taker, std::int64_t old_lots, std::int64_t new_lots);
   // Erases an attached taker that has ended. This may end or release the rest of its list.
   void Forget(OrderSlot slot);
   [[gnu::noinline, gnu::flatten]] void ForgetExtended(OrderSlot slot);

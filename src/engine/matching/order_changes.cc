@@ -37,6 +37,16 @@ void ReportChange(EngineState& state, const Reporter& reporter, Symbol& symbol, 
   reporter.ReportOrder(symbol, order, report);
 }
 
+// An order from before rules 9 rounds once from its first replacement on.
+void RenewLock(EngineState& state, const Symbol& symbol, OrderSlot slot,
+               const Replacement& replacement) {
+  const Order& order = state.orders[slot];
+  if (symbol.rounds_once) [[unlikely]] {
+    state.orders.carries.Set(slot, state.orders.carries.Of(slot));
+  }
+  state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
+}
+
 }  // namespace
 
 void Matcher::Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
@@ -47,7 +57,7 @@ void Matcher::Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replace
   state.orders.CountBuyLots(slot, replacement.quantity_lots - replacement.old_quantity_lots);
   state.orders.Requeue(symbol, slot, replacement.price_ticks, replacement.leaves_lots,
                        replacement.quantity_lots);
-  state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
+  RenewLock(state, symbol, slot, replacement);
 
   const OrderStatus status = OpenStatus(order);
   ReportChange(state, reporter_, symbol, slot, {.type = ExecType::REPLACED, .status = status},
@@ -64,7 +74,7 @@ Taker Matcher::Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& repla
   const std::int64_t old_price = std::exchange(order.price_ticks, replacement.price_ticks);
   order.quantity_lots = replacement.quantity_lots;
   order.leaves_lots = replacement.leaves_lots;
-  state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
+  RenewLock(state, symbol, slot, replacement);
 
   ReportChange(state, reporter_, symbol, slot,
                {.type = ExecType::REPLACED, .status = OpenStatus(order)}, replacement.client_id);
@@ -88,7 +98,8 @@ void Matcher::Amend(OrderSlot slot, std::int64_t reduction, std::string_view cli
     if (symbol.is_contract) {
       perpetuals_->AddRestingLots(slot, -reduction);
     }
-    state_.LockFunds(symbol, order, -reduction);
+    const std::int64_t open_lots = state_.orders.OpenLots(slot);
+    state_.ResizeLock(symbol, slot, open_lots + reduction, open_lots);
     ReportAmended(slot, old_lots, reduction, client_id);
   }
   current_.outcome.RecordOrder(order, CurrentStatus(state_, order));
@@ -119,7 +130,7 @@ void Matcher::Cancel(OrderSlot slot, EndReason reason, std::string_view request_
   }
   Symbol& symbol = state.symbols[order.symbol];
   state.orders.Withdraw(symbol, slot);
-  state.LockFunds(symbol, order, -order.leaves_lots);
+  state.ResizeLock(symbol, slot, order.leaves_lots, 0);
   reporter_.ReportOrder(symbol, order, OrderReport::Canceled(reason, request_client_id));
   reporter_.ReportRemoval(symbol, order, order.price_ticks, order.leaves_lots);
   state.orders.Erase(slot);

@@ -66,8 +66,9 @@ bool Matcher::PreventSelfTrade(Taker& taker, OrderSlot maker_slot) {
     match.trade_group = state_.profiles.Of(taker.account).trade_group;
     if (!taker.is_budget && orders.attributes.ListOf(taker.slot) == 0 &&
         TransfersInstead(orders, maker_slot, taker.account, order.self_trade_prevention)) {
-      match.transfer = PriceFill(*taker.symbol, price, prevented);
+      match.transfer = PriceFill(state_, taker, maker_slot, price, prevented);
       SettleSpot(state_.ledger, taker, maker, match.transfer);
+      KeepCarries(orders, taker, maker_slot, match.transfer);
       PostTransfer(reporter_, taker, maker, match.transfer, match.id);
     }
   }
@@ -84,7 +85,7 @@ bool Matcher::PreventSelfTrade(Taker& taker, OrderSlot maker_slot) {
   order.leaves_lots -= lost;
   order.prevented_lots += lost;
   orders.CountBuyLots(taker.slot, taker.is_attached ? -lost : 0);
-  UnlockTaker(taker, lost - match.transfer.lots);
+  UnlockTaker(taker, order.leaves_lots + lost - match.transfer.lots, order.leaves_lots);
   const bool ended = mode != kDecrement || order.leaves_lots == 0;
   const OrderStatus status = ended ? OrderStatus::EXPIRED_IN_MATCH : OpenStatus(order);
   reporter_.ReportOrder(
@@ -115,7 +116,8 @@ void Matcher::PreventMaker(const Taker& taker, OrderSlot maker_slot, const Preve
   const Order& maker = orders[maker_slot];
   const std::int64_t lots = match.maker_lots;
   const std::int64_t old_lots = maker.leaves_lots;
-  const bool ended = lots == orders.OpenLots(maker_slot);
+  const std::int64_t open_lots = orders.OpenLots(maker_slot);
+  const bool ended = lots == open_lots;
   const bool is_slice_gone = lots >= old_lots;
   const bool shares_lock = SharesLock(orders, maker_slot);
 
@@ -126,7 +128,7 @@ void Matcher::PreventMaker(const Taker& taker, OrderSlot maker_slot, const Preve
   if (shares_lock) {
     lists_.PreventPartner(maker_slot, lots);
   } else if (match.transfer.lots == 0) {
-    state_.LockFunds(symbol, maker, -lots);
+    state_.ResizeLock(symbol, maker_slot, open_lots, open_lots - lots);
   }
   reporter_.ReportOrder(
       symbol, maker,

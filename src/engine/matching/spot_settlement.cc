@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/state/order_locks.h"
+
 namespace lockstep {
 namespace {
 
@@ -22,6 +24,35 @@ void PayRebate(Ledger& ledger, const Taker& taker, const Order& maker, const Fee
 }
 
 }  // namespace
+
+Settlement PriceRoundedFill(const EngineState& state, const Taker& taker, OrderSlot maker,
+                            std::int64_t price_ticks, std::int64_t lots) {
+  const OrderTable& orders = state.orders;
+  const Symbol& symbol = *taker.symbol;
+  const OrderSlot buyer = taker.order->side == kBuy ? taker.slot : maker;
+  const OrderSlot seller = taker.order->side == kBuy ? maker : taker.slot;
+  const Rounded paid = symbol.RoundOnce(kBuy, price_ticks, lots, orders.carries.Of(buyer));
+  const Rounded owed = symbol.RoundOnce(kSell, price_ticks, lots, orders.carries.Of(seller));
+  // The seller may be owed one unit more than the buyer pays. Earlier fills have left that unit in
+  // the fee account, unless the operator has collected it or the symbol has migrated since.
+  const bool is_unit_withheld =
+      owed.quote > paid.quote && state.ledger.Totals(symbol.record.quote_asset).fees <= 0;
+  Settlement s{.lots = lots,
+               .base_units = symbol.base_units_per_lot * lots,
+               .cost = static_cast<std::int64_t>(paid.quote),
+               .proceeds = static_cast<std::int64_t>(is_unit_withheld ? paid.quote : owed.quote),
+               .buyer_fee = 0,
+               .seller_fee = 0,
+               .is_unit_withheld = is_unit_withheld,
+               .buyer_carry = paid.carry,
+               .seller_carry = owed.carry};
+  if (orders[buyer].rounds_once) {
+    const std::int64_t open = orders.OpenLots(buyer);
+    const Rounded kept = symbol.RoundOnce(kBuy, orders[buyer].price_ticks, open - lots, paid.carry);
+    s.released = LockFor(orders, symbol, buyer, open) - static_cast<std::int64_t>(kept.quote);
+  }
+  return s;
+}
 
 void ChargeAccounts(EngineState& state, const Taker& taker, const Order& maker, Settlement& s) {
   AccountProfileTable& profiles = state.profiles;
@@ -60,20 +91,13 @@ void SettleSpot(Ledger& ledger, const Taker& taker, const Order& maker, const Se
       ledger.AddFree(account, asset, released - paid);
     }
   };
-  const auto taker_pays = [&](std::uint32_t asset, std::int64_t paid) {
-    if (taker.unit_lock != 0) {
-      pay_from_lock(taker.account, asset, taker.unit_lock * s.lots, paid);
-    } else {
-      ledger.AddFree(taker.account, asset, -paid);
-    }
-  };
-  if (taker_buys) {
-    taker_pays(quote, s.cost);
-    pay_from_lock(seller, base, s.base_units, s.base_units);
-  } else {
-    taker_pays(base, s.base_units);
-    pay_from_lock(buyer, quote, symbol.Lock(kBuy, maker.price_ticks, s.lots), s.cost);
-  }
+  // A MARKET order has no price, and locks nothing.
+  const Order& buy = taker_buys ? *taker.order : maker;
+  const Order& sell = taker_buys ? maker : *taker.order;
+  pay_from_lock(buyer, quote,
+                buy.rounds_once ? s.released : symbol.LockByLot(kBuy, buy.price_ticks, s.lots),
+                s.cost);
+  pay_from_lock(seller, base, sell.price_ticks != 0 ? s.base_units : 0, s.base_units);
   ledger.AddFree(buyer, base, s.base_units - s.buyer_fee);
   ledger.AddFree(seller, quote, s.proceeds - s.seller_fee);
   ledger.AddFee(base, s.buyer_fee);

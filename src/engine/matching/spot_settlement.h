@@ -23,14 +23,35 @@ inline std::int64_t FeeOf(std::int64_t amount, std::int32_t fee_ppm) {
   return static_cast<std::int64_t>(static_cast<Int128>(amount) * fee_ppm / limits::kPpm);
 }
 
-// The amounts of a fill, without fees.
-inline Settlement PriceFill(const Symbol& symbol, std::int64_t price_ticks, std::int64_t lots) {
+// PriceFill for a symbol that rounds. An order from before rules 9 rounds each fill by itself.
+[[gnu::noinline]] Settlement PriceRoundedFill(const EngineState& state, const Taker& taker,
+                                              OrderSlot maker, std::int64_t price_ticks,
+                                              std::int64_t lots);
+
+// The amounts of a fill, without fees. Requires that both orders still have the fill's lots.
+inline Settlement PriceFill(const EngineState& state, const Taker& taker, OrderSlot maker,
+                            std::int64_t price_ticks, std::int64_t lots) {
+  const Symbol& symbol = *taker.symbol;
+  if (!symbol.IsExact()) [[unlikely]] {
+    return PriceRoundedFill(state, taker, maker, price_ticks, lots);
+  }
+  const std::int64_t notional = symbol.FloorNotional(price_ticks, lots);
   return {.lots = lots,
           .base_units = symbol.base_units_per_lot * lots,
-          .cost = symbol.CeilNotional(price_ticks, lots),
-          .proceeds = symbol.FloorNotional(price_ticks, lots),
+          .cost = notional,
+          .proceeds = notional,
           .buyer_fee = 0,
           .seller_fee = 0};
+}
+
+// Stores the orders' new carries. Their locks then match the lots that remain after the fill.
+inline void KeepCarries(OrderTable& orders, const Taker& taker, OrderSlot maker,
+                        const Settlement& s) {
+  for (const OrderSlot slot : {taker.slot, maker}) {
+    if (orders[slot].rounds_once) {
+      orders.carries.Set(slot, orders[slot].side == kBuy ? s.buyer_carry : s.seller_carry);
+    }
+  }
 }
 
 inline void SetFees(const FeeRates& rates, bool taker_buys, Settlement& s) {

@@ -47,7 +47,9 @@ std::int64_t MarketStopLimit(const EngineState& state, const Symbol& symbol, Ord
   if (order.side == kBuy) {
     const Int128 funds = Int128{OwnLock(state.orders, symbol, slot)} +
                          state.ledger.Of(order.account, symbol.record.quote_asset).free;
-    limit = funds / order.leaves_lots * symbol.notional_denominator / symbol.notional_numerator;
+    limit = order.rounds_once ? funds * symbol.notional_denominator / order.leaves_lots
+                              : funds / order.leaves_lots * symbol.notional_denominator /
+                                    symbol.notional_numerator;
     if (filters.bid_up_ppm != 0) {
       limit = std::min(limit, last * filters.bid_up_ppm / limits::kPpm);
     }
@@ -217,7 +219,8 @@ void StopOrders::Activate(Symbol& symbol, OrderSlot slot) {
   if (attributes.IsPegged(slot)) {
     SetPegPrice(symbol, slot);
   }
-  if (!symbol.IsInAuction() && symbol.Crosses(order.side, order.price_ticks)) {
+  if ((!symbol.IsInAuction() && symbol.Crosses(order.side, order.price_ticks)) ||
+      IsLevelFull(state_.orders, symbol, slot)) {
     matcher_.lists().ResolveOco(slot);
   }
   TriggerByTrades(matcher_.Activate(symbol, slot));

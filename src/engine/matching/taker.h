@@ -19,8 +19,7 @@ struct Taker {
   std::int64_t budget = 0;  // the remaining quote units, if is_budget
   bool is_budget = false;   // a MARKET order that is sized by quote quantity
   std::int64_t quote_quantity = 0;
-  std::int64_t unit_lock = 0;  // locked per lot; 0 for a MARKET order, which locks nothing
-  bool is_attached = false;    // see OrderTable
+  bool is_attached = false;  // see OrderTable
   std::int64_t first_fill_price_ticks = 0;
   std::int64_t last_fill_price_ticks = 0;
   bool done = false;  // the last fill has ended the order
@@ -32,7 +31,6 @@ struct Taker {
             .order = &order,
             .symbol = &symbol,
             .account = order.account,
-            .unit_lock = symbol.Lock(order.side, order.price_ticks, 1),
             .is_attached = true};
   }
 };
@@ -41,13 +39,18 @@ struct Taker {
 struct Settlement {
   std::int64_t lots;
   std::int64_t base_units;
-  std::int64_t cost;        // quote units that the buyer pays, rounded up
-  std::int64_t proceeds;    // quote units that the seller receives before the fee, rounded down
+  std::int64_t cost;        // quote units that the buyer pays
+  std::int64_t proceeds;    // quote units that the seller receives before the fee
   std::int64_t buyer_fee;   // in the base asset
   std::int64_t seller_fee;  // in the quote asset
   // Since rules 8 no fee is negative. Instead, one side may receive part of the other side's fee.
   std::int64_t rebate = 0;
   std::uint8_t rebate_side = 0;
+  // For orders that round once.
+  bool is_unit_withheld = false;  // the fee account was empty, so `proceeds` is one unit short
+  std::int64_t released = 0;      // of the buyer's lock
+  std::int64_t buyer_carry = 0;
+  std::int64_t seller_carry = 0;
 };
 
 }  // namespace lockstep

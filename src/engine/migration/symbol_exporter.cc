@@ -123,7 +123,8 @@ MigratedOrder OrderPart(const EngineState& state, const Symbol& symbol, OrderSlo
       .stage = static_cast<std::uint8_t>(order.stage),
       .is_listed = placement.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
       .has_iceberg = HasIcebergPart(state.orders, slot) ? std::uint8_t{1} : std::uint8_t{0},
-      .extreme_ticks = placement.extreme_ticks};
+      .rounds_once = order.rounds_once ? std::uint8_t{1} : std::uint8_t{0}};
+  part.extreme_or_carry = part.HasCarry() ? state.orders.carries.Of(slot) : placement.extreme_ticks;
   PutAttributes(state.orders.attributes.Of(slot), part);
   std::memcpy(part.client_id, order.client_id, order.client_id_length);
   return part;
@@ -191,7 +192,9 @@ bool IsKnownFromHistory(const EngineState& state, OrderSlot slot, std::uint64_t 
   const OrderTable& orders = state.orders;
   const Order& order = orders[slot];
   const bool is_trailing = order.is_extended && orders.attributes.Of(slot).trailing_ns != 0;
-  return order.id > highest && order.stage != Stage::kTriggered &&
+  const bool rounds_as_new =
+      state.symbols[order.symbol].IsExact() || (order.rounds_once && orders.carries.Of(slot) == 0);
+  return order.id > highest && rounds_as_new && order.stage != Stage::kTriggered &&
          order.stage != Stage::kDeferred && !is_trailing && orders.attributes.ListOf(slot) == 0 &&
          !HasIcebergPart(orders, slot) &&
          state.accounts[order.account].status != sbe::AccountStatus::DISABLED;

@@ -83,11 +83,11 @@ bool IsValidKind(const MigratedOrder& part) {
   }
   const auto stage = static_cast<Stage>(part.stage);
   const bool has_trigger = part.type > kLimitMaker;
-  if (part.stop_ticks < 0 || part.extreme_ticks < 0 ||
+  if (part.stop_ticks < 0 || part.ExtremeTicks() < 0 ||
       has_trigger != (part.stop_ticks != 0 || part.trailing_delta != 0) ||
       (part.trailing_delta != 0 &&
        (part.trailing_delta < kMinTrailingDelta || part.trailing_delta > kMaxTrailingDelta)) ||
-      (part.extreme_ticks != 0 &&
+      (part.ExtremeTicks() != 0 &&
        (part.trailing_delta == 0 || part.working_ns <= 0 || stage != Stage::kWaiting))) {
     return false;
   }
@@ -109,9 +109,15 @@ bool IsValidOrder(const Symbol& symbol, const MigratedOrder& part) {
       part.account_status > sbe::AccountStatus::DISABLED) {
     return false;
   }
-  return part.price_ticks > 0 && part.leaves_lots > 0 && part.quantity_lots <= limits::kMaxAmount &&
-         part.prevented_lots >= 0 && part.leaves_lots <= part.quantity_lots - part.prevented_lots &&
-         symbol.Lock128(part.side, part.price_ticks, part.leaves_lots) <= limits::kMaxAmount;
+  if (part.price_ticks <= 0 || part.leaves_lots <= 0) {
+    return false;
+  }
+  const Int128 lock = part.rounds_once != 0
+                          ? symbol.NewLock128(part.side, part.price_ticks, part.leaves_lots)
+                          : symbol.LockByLot128(part.side, part.price_ticks, part.leaves_lots);
+  return part.quantity_lots <= limits::kMaxAmount && part.prevented_lots >= 0 &&
+         part.leaves_lots <= part.quantity_lots - part.prevented_lots &&
+         symbol.IsCarry(part.Carry()) && lock <= limits::kMaxAmount;
 }
 
 // Whether the part may describe a later state of the order.
@@ -201,7 +207,8 @@ RejectReason SymbolImporter::ImportFilters(Symbol& symbol, const MigratedFilters
   return RejectReason::NONE;
 }
 
-RejectReason SymbolImporter::ImportOrder(Symbol& symbol, const MigratedOrder& part) {
+RejectReason SymbolImporter::ImportOrder(Symbol& symbol, MigratedOrder part) {
+  part.rounds_once = symbol.rounds_once ? part.rounds_once : 0;
   OrderTable& orders = state_.orders;
   OrderSlot slot = FindOrder(part.id);
   if (part.id == 0) {
@@ -252,6 +259,11 @@ RejectReason SymbolImporter::ImportOrder(Symbol& symbol, const MigratedOrder& pa
     slot = AddOrder(symbol, pair, part);
   } else {
     UpdateOrder(symbol, slot, part);
+  }
+  if (part.rounds_once != 0) {
+    orders.carries.Set(slot, part.Carry());
+  } else {
+    orders.carries.Remove(slot);
   }
   if (part.is_placed != 0 && is_in_book) {
     PlaceOrder(symbol, slot, part.before);
@@ -359,7 +371,7 @@ OrderSlot SymbolImporter::AddOrder(Symbol& symbol, std::uint32_t pair, const Mig
   const auto stage = static_cast<Stage>(part.stage);
   if (image.HasTrigger() || part.is_listed != 0 || part.has_iceberg != 0) {
     orders.attributes.Add(symbol, slot, AttributesOf(part),
-                          {.stage = stage, .extreme_ticks = part.extreme_ticks});
+                          {.stage = stage, .extreme_ticks = part.ExtremeTicks()});
   }
   if (stage == Stage::kBook) {
     orders.RestRestored(slot, true);

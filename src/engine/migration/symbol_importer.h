@@ -35,7 +35,7 @@ class SymbolImporter {
 
  private:
   RejectReason ImportFilters(Symbol& symbol, const MigratedFilters& part);
-  RejectReason ImportOrder(Symbol& symbol, const MigratedOrder& part);
+  RejectReason ImportOrder(Symbol& symbol, MigratedOrder part);
   RejectReason ImportIceberg(const MigratedIceberg& part);
   RejectReason ImportList(const MigratedList& part);
   RejectReason ImportAuction(Symbol& symbol, const MigratedAuction& part);

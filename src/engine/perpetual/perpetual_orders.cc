@@ -135,7 +135,7 @@ RejectReason PerpetualOrders::Replace(OrderSlot slot, Replacement replacement,
       return reporter_.RejectOrder(RejectReason::NOTHING_TO_PEG_TO, replacement.client_id, slot);
     }
   }
-  RejectReason reason = CheckReplacement(engine_, symbol, order, replacement);
+  RejectReason reason = CheckReplacement(engine_, symbol, slot, replacement);
   // Like Binance, cancel an order that has nothing left to fill, or that may not take and would.
   // A FIX client, which names its replacements, expects a rejection instead.
   const bool is_used_up = replacement.quantity_lots <= order.quantity_lots - order.leaves_lots;

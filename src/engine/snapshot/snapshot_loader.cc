@@ -132,13 +132,22 @@ bool IsValidOrder(const OrderTable& orders, const SavedOrder& saved) {
 
 // Restores a valid order and records its slot in the scratch space for LinkOwners. An order outside
 // the book has the stage kWaiting until its attributes are loaded.
-Status RestoreOrder(OrderTable& orders, const SavedOrder& saved, Stage stage) {
+Status RestoreOrder(EngineState& state, const SavedOrder& saved, Stage stage) {
+  OrderTable& orders = state.orders;
+  const Symbol& symbol = state.symbols[orders.pairs[saved.pair].symbol];
+  const bool rounds_once = symbol.rounds_once && saved.rounds_once != 0;
+  if (rounds_once && !symbol.IsCarry(saved.carry)) {
+    return Corrupt("invalid carry of an order");
+  }
   if (orders.Find(orders.pairs[saved.pair].symbol, saved.id) != 0) {
     return Corrupt("it contains an order twice");
   }
   Order image = OrderFrom(saved);
   image.stage = stage;
   const OrderSlot slot = orders.Restore(image);
+  if (rounds_once) {
+    orders.carries.Set(slot, saved.carry);
+  }
   orders.scratch()[orders.count() - 1] = slot;
   if (stage == Stage::kBook) {
     orders.RestRestored(slot, false);
@@ -149,7 +158,7 @@ Status RestoreOrder(OrderTable& orders, const SavedOrder& saved, Stage stage) {
 Status LoadRestingOrders(const Loading& in) {
   OrderTable& orders = in.state.orders;
   return ReadEach<SavedOrder>(in.reader, in.header.order_count, [&](const SavedOrder& saved) {
-    return IsValidOrder(orders, saved) ? RestoreOrder(orders, saved, Stage::kBook)
+    return IsValidOrder(orders, saved) ? RestoreOrder(in.state, saved, Stage::kBook)
                                        : Corrupt("invalid order");
   });
 }
@@ -162,7 +171,7 @@ Status LoadWaitingOrders(const Loading& in) {
     const bool may_wait =
         saved.type > kLimitMaker || in.header.version >= (saved.type == kMarket ? 9U : 7U);
     return IsValidOrder(orders, saved) && may_wait && saved.type <= kTakeProfitLimit
-               ? RestoreOrder(orders, saved, Stage::kWaiting)
+               ? RestoreOrder(in.state, saved, Stage::kWaiting)
                : Corrupt("invalid order outside the book");
   });
 }

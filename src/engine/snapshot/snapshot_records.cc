@@ -131,19 +131,20 @@ AccountProfile ProfileFrom(const SavedAccountProfile& saved, const SavedFuturesF
   return profile;
 }
 
-SavedOrder Saved(const Order& order) {
+SavedOrder Saved(const Order& order, std::int64_t carry) {
   SavedOrder saved{.reserved = {},
                    .pair = order.account_symbol,
                    .id = order.id,
                    .price_ticks = order.price_ticks,
                    .leaves_lots = order.leaves_lots,
                    .quantity_lots = order.quantity_lots,
-                   .reserved2 = 0,
+                   .carry = carry,
                    .side = order.side,
                    .type = order.type,
                    .time_in_force = order.time_in_force,
                    .self_trade_prevention = order.self_trade_prevention,
                    .client_id_length = order.client_id_length,
+                   .rounds_once = order.rounds_once ? std::uint8_t{1} : std::uint8_t{0},
                    .reserved3 = {},
                    .cumulative_quote = order.cumulative_quote,
                    .prevented_lots = order.prevented_lots,

@@ -105,13 +105,14 @@ struct SavedOrder {
   std::int64_t price_ticks;
   std::int64_t leaves_lots;
   std::int64_t quantity_lots;
-  std::uint64_t reserved2;
+  std::int64_t carry;  // see CarryTable
   std::uint8_t side;
   std::uint8_t type;
   std::uint8_t time_in_force;
   std::uint8_t self_trade_prevention;
   std::uint8_t client_id_length;
-  std::uint8_t reserved3[3];
+  std::uint8_t rounds_once;  // since rules 9: 0 or 1
+  std::uint8_t reserved3[2];
   std::int64_t cumulative_quote;
   std::int64_t prevented_lots;
   std::int64_t created_ns;
@@ -227,7 +228,7 @@ static_assert(sizeof(SavedRequest) == 80);
                                          const SavedFuturesFees& futures);
 
 // An order without its links in the book and in its owner's list.
-[[nodiscard]] SavedOrder Saved(const Order& order);
+[[nodiscard]] SavedOrder Saved(const Order& order, std::int64_t carry);
 [[nodiscard]] Order OrderFrom(const SavedOrder& saved);
 
 // A list without the slots of its orders.

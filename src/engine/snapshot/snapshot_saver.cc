@@ -101,8 +101,12 @@ bool SaveBalances(const EngineState& state, SnapshotWriter& writer) {
 
 // ---- orders ----
 
+bool SaveOrder(const OrderTable& orders, OrderSlot slot, SnapshotWriter& writer) {
+  return WriteRecord(writer, Saved(orders[slot], orders.carries.Of(slot)));
+}
+
 bool SaveRestingOrders(const EngineState& state, SnapshotWriter& writer) {
-  const auto save = [&](OrderSlot slot) { return WriteRecord(writer, Saved(state.orders[slot])); };
+  const auto save = [&](OrderSlot slot) { return SaveOrder(state.orders, slot, writer); };
   return std::ranges::all_of(state.symbols.all(), [&](const Symbol& symbol) {
     return ForEachResting(state.orders, symbol, save);
   });
@@ -123,7 +127,7 @@ bool SaveExtendedOrders(const EngineState& state, SnapshotWriter& writer) {
   const OrderTable& orders = state.orders;
   const auto save_waiting = [&](const Symbol& symbol) {
     return ForEachWaiting(orders, symbol,
-                          [&](OrderSlot slot) { return WriteRecord(writer, Saved(orders[slot])); });
+                          [&](OrderSlot slot) { return SaveOrder(orders, slot, writer); });
   };
   const auto save_attributes = [&](const Symbol& symbol) {
     return ForEachOpen(orders, symbol, [&](OrderSlot slot) {

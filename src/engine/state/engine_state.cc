@@ -115,6 +115,7 @@ void EngineState::Reset() {
 void EngineState::Restore(std::uint32_t rules, const PoolSizes& sizes, bool are_logged) {
   rules_ = rules;
   next_rules_ = rules;
+  symbols.SetRoundsOnce(rules >= kRulesOfExactLocks);
   sizes_ = sizes;
   next_sizes_.reset();
   has_logged_sizes_ = are_logged;
@@ -135,6 +136,7 @@ void EngineState::ActivateNextRules() {
     ForgetEarlierCrossings(*this);
   }
   rules_ = next_rules_;
+  symbols.SetRoundsOnce(rules_ >= kRulesOfExactLocks);
 }
 
 void EngineState::ActivateNextSizes() {

@@ -33,6 +33,7 @@
 #include "engine/state/list_table.h"
 #include "engine/state/migration_table.h"
 #include "engine/state/new_order.h"
+#include "engine/state/order_locks.h"
 #include "engine/state/order_table.h"
 #include "engine/state/pending_work.h"
 #include "engine/state/source_table.h"
@@ -159,13 +160,23 @@ class EngineState {
     if (parties.pair == 0) {
       parties.pair = orders.pairs.Add(parties.account, parties.symbol);
     }
-    return orders.Create(parties, request, symbols.NextOrderId(symbols[parties.symbol]),
-                         clock.now_ns);
+    Symbol& symbol = symbols[parties.symbol];
+    const OrderSlot slot =
+        orders.Create(parties, request, symbols.NextOrderId(symbol), clock.now_ns);
+    if (symbol.rounds_once) [[unlikely]] {
+      orders.carries.Set(slot, 0);
+    }
+    return slot;
   }
-  // Locks what `lots` of the order need at its price. Negative lots unlock.
-  void LockFunds(const Symbol& symbol, const Order& order, std::int64_t lots) {
-    ledger.Lock(order.account, symbol.LockedAsset(order.side),
-                symbol.Lock(order.side, order.price_ticks, lots));
+  // Changes the order's lock from what `old_lots` need at its price to what `new_lots` need.
+  void ResizeLock(const Symbol& symbol, OrderSlot slot, std::int64_t old_lots,
+                  std::int64_t new_lots) {
+    const Order& order = orders[slot];
+    ledger.Lock(
+        order.account, symbol.LockedAsset(order.side),
+        order.rounds_once
+            ? LockFor(orders, symbol, slot, new_lots) - LockFor(orders, symbol, slot, old_lots)
+            : symbol.LockByLot(order.side, order.price_ticks, new_lots - old_lots));
   }
 
   // These create their tables, unless they exist.

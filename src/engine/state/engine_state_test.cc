@@ -41,7 +41,7 @@ class EngineStateTest : public ::testing::Test {
                                                          .time_in_force = kGoodTillCancel,
                                                          .self_trade_prevention = 0,
                                                          .client_id = "bid"});
-    state_.LockFunds(symbol(), state_.orders[slot], lots);
+    state_.ResizeLock(symbol(), slot, 0, lots);
     state_.orders.Rest(symbol(), slot, false);
     return slot;
   }

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 
+#include "base/int128.h"
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
@@ -19,12 +20,24 @@ inline bool SharesLock(const OrderTable& orders, OrderSlot slot) {
   return list != 0 && (orders.lists[list].shares_lock || orders[slot].stage == Stage::kPending);
 }
 
+// What `lots` of the order need at its price. The 64-bit function requires that the amount fits.
+inline Int128 LockFor128(const OrderTable& orders, const Symbol& symbol, OrderSlot slot,
+                         std::int64_t lots) {
+  const Order& order = orders[slot];
+  return order.rounds_once && order.side == kBuy
+             ? symbol.RoundOnce(kBuy, order.price_ticks, lots, orders.carries.Of(slot)).quote
+             : symbol.LockByLot128(order.side, order.price_ticks, lots);
+}
+inline std::int64_t LockFor(const OrderTable& orders, const Symbol& symbol, OrderSlot slot,
+                            std::int64_t lots) {
+  const Order& order = orders[slot];
+  return order.rounds_once ? static_cast<std::int64_t>(LockFor128(orders, symbol, slot, lots))
+                           : symbol.LockByLot(order.side, order.price_ticks, lots);
+}
+
 // The amount that the order locks by itself.
 inline std::int64_t OwnLock(const OrderTable& orders, const Symbol& symbol, OrderSlot slot) {
-  const Order& order = orders[slot];
-  return SharesLock(orders, slot)
-             ? 0
-             : symbol.Lock(order.side, order.price_ticks, orders.OpenLots(slot));
+  return SharesLock(orders, slot) ? 0 : LockFor(orders, symbol, slot, orders.OpenLots(slot));
 }
 
 // OwnLock, plus the list's lock for the last leg of a list. Summed over an account's orders, this

@@ -22,7 +22,10 @@ std::int64_t RevealAll(AttributeTable& attributes, const Order& order, OrderSlot
 }
 
 // Clearing the owner keeps a stale guess of the look-ahead from matching the freed slot.
-void FreeOrder(OrderPool& orders, OrderSlot slot) {
+void FreeOrder(OrderPool& orders, CarryTable& carries, OrderSlot slot) {
+  if (orders[slot].rounds_once) [[unlikely]] {
+    carries.Remove(slot);
+  }
   orders[slot].account = kNoAccount;
   orders.Free(slot);
 }
@@ -34,8 +37,8 @@ std::size_t OrderTable::ArenaBytes(const EngineLimits& engine_limits) {
   return OrderBook::ArenaBytes(Slots(engine_limits), engine_limits.max_symbols) +
          PairTable::ArenaBytes(engine_limits.max_account_symbols, engine_limits.max_accounts) +
          AttributeTable::ArenaBytes(Slots(engine_limits)) + ListTable::ArenaBytes(max_orders) +
-         OrderIdIndex::ArenaBytes(max_orders) + HashIndex::ArenaBytes(max_orders) +
-         Arena::BytesFor<OrderSlot>(Slots(engine_limits));
+         CarryTable::ArenaBytes(Slots(engine_limits)) + OrderIdIndex::ArenaBytes(max_orders) +
+         HashIndex::ArenaBytes(max_orders) + Arena::BytesFor<OrderSlot>(Slots(engine_limits));
 }
 
 OrderTable::OrderTable(Arena& arena, const EngineLimits& engine_limits, SymbolTable& symbols)
@@ -43,6 +46,7 @@ OrderTable::OrderTable(Arena& arena, const EngineLimits& engine_limits, SymbolTa
       pairs(arena, engine_limits.max_account_symbols, engine_limits.max_accounts),
       attributes(arena, Slots(engine_limits), engine_limits.hash_seed, book_.orders, pairs),
       lists(arena, engine_limits.max_orders, engine_limits.hash_seed, pairs),
+      carries(arena, Slots(engine_limits), book_.orders),
       symbols_(symbols),
       by_id_(arena, engine_limits.max_orders, book_.orders, engine_limits.hash_seed),
       by_client_id_(arena, engine_limits.max_orders),
@@ -54,6 +58,7 @@ void OrderTable::Reset() {
   pairs.Reset();
   attributes.Reset();
   lists.Reset();
+  carries.Reset();
   by_client_id_.Reset();
   counts_buy_lots_ = false;
   digest_ = 0;
@@ -123,6 +128,7 @@ OrderSlot OrderTable::Create(const OrderParties& parties, const OrderRequest& re
   Order& order = book_.orders[slot];
   order.account = parties.account;
   order.stage = Stage::kBook;
+  order.rounds_once = false;
   order.is_extended = false;
   order.symbol = parties.symbol;
   order.cumulative_quote = 0;
@@ -192,7 +198,7 @@ void OrderTable::Discard(OrderSlot slot) {
   if (book_.orders[slot].is_extended) [[unlikely]] {
     attributes.Remove(slot);
   }
-  FreeOrder(book_.orders, slot);
+  FreeOrder(book_.orders, carries, slot);
 }
 
 void OrderTable::Erase(OrderSlot slot) {
@@ -209,7 +215,7 @@ void OrderTable::Erase(OrderSlot slot) {
     by_client_id_.Erase(ClientIdHash(hash_seed_, order), slot);
   }
   pairs.Unlink(book_.orders, slot);
-  FreeOrder(book_.orders, slot);
+  FreeOrder(book_.orders, carries, slot);
 }
 
 // ---- booked orders ----
@@ -389,7 +395,7 @@ std::uint64_t OrderTable::FullDigest() const {
   for (const Symbol& symbol : symbols_.all()) {
     ForEachOpen(*this, symbol, [&](OrderSlot slot) {
       const Order& order = book_.orders[slot];
-      digest += OrderDigest(order, order.price_ticks);
+      digest += OrderDigest(order, order.price_ticks) + carries.DigestOf(slot);
       digest += order.is_extended ? attributes.DigestOf(slot) : 0;
       return true;
     });

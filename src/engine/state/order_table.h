@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "engine/book/carry_table.h"
 #include "engine/book/order_book.h"
 #include "engine/book/order_id_index.h"
 #include "engine/book/records.h"
@@ -146,13 +147,14 @@ class OrderTable {
   [[nodiscard]] bool RestoreList(OrderList list, std::uint32_t open_mask);
 
   [[nodiscard]] std::uint64_t digest() const {
-    return digest_ + attributes.digest() + lists.digest();
+    return digest_ + attributes.digest() + lists.digest() + carries.digest();
   }
   [[nodiscard]] std::uint64_t FullDigest() const;
 
   PairTable pairs;
   AttributeTable attributes;
   ListTable lists;
+  CarryTable carries;
 
  private:
   void Index(OrderSlot slot);

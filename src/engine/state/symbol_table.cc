@@ -60,9 +60,11 @@ std::uint64_t SymbolDigest(const Symbol& symbol) {
          LimitsDigest(symbol) + DelistingDigest(symbol);
 }
 
-void SetRecord(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets) {
+void SetRecord(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets,
+               bool rounds_once) {
   symbol.record = record;
   symbol.Prepare(assets[record.base_asset].scale, assets[record.quote_asset].scale);
+  symbol.rounds_once = rounds_once && !symbol.IsExact();
   for (std::size_t counter = 0; counter < kSymbolCounters; ++counter) {
     symbol.counter_keys[counter] = Mix(record.id, counter) | 1;
   }
@@ -103,7 +105,7 @@ SymbolSlot SymbolTable::Add(const SymbolRecord& record, const AssetTable& assets
   const auto slot = static_cast<SymbolSlot>(++count_);
   Symbol& symbol = symbols_[slot];
   symbol = Symbol{};
-  SetRecord(symbol, record, assets);
+  SetRecord(symbol, record, assets, rounds_once_);
   has_auction_ = has_auction_ || symbol.IsInAuction();
   digest_ += SymbolDigest(symbol);
 
@@ -125,7 +127,7 @@ void SymbolTable::Update(Symbol& symbol, Change&& change) {
 }
 
 void SymbolTable::Overwrite(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets) {
-  Update(symbol, [&] { SetRecord(symbol, record, assets); });
+  Update(symbol, [&] { SetRecord(symbol, record, assets, rounds_once_); });
 }
 
 void SymbolTable::SetStatus(Symbol& symbol, std::uint8_t status) {
@@ -163,6 +165,13 @@ void SymbolTable::SetReferencePrice(Symbol& symbol, std::int64_t price_ticks) {
   Update(symbol, [&] {
     symbol.auction.reference_ticks = symbol.record.filters.price_range_ppm == 0 ? 0 : price_ticks;
   });
+}
+
+void SymbolTable::SetRoundsOnce(bool rounds_once) {
+  rounds_once_ = rounds_once;
+  for (const SymbolSlot slot : slots()) {
+    symbols_[slot].rounds_once = rounds_once && !symbols_[slot].IsExact();
+  }
 }
 
 void SymbolTable::RaiseIds(Symbol& symbol, std::uint64_t floor) {

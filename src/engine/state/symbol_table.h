@@ -73,6 +73,9 @@ class SymbolTable {
   // Centres the price range on this price. A symbol without a range has no reference price.
   void SetReferencePrice(Symbol& symbol, std::int64_t price_ticks);
 
+  // Sets Symbol::rounds_once for all symbols that round, now and in the future.
+  void SetRoundsOnce(bool rounds_once);
+
   // ---- counters ----
 
   // Later orders, trades and executions get ids above `floor`.
@@ -137,6 +140,7 @@ class SymbolTable {
   SymbolSlot recent_ = kNoSymbol;
   bool has_auction_ = false;
   std::int64_t next_delisting_ns_ = INT64_MAX;
+  bool rounds_once_ = false;
   std::uint64_t digest_ = 0;
 };
 
