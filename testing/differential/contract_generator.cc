@@ -39,8 +39,9 @@ model::Wallet WalletOf(const model::ModelEngine& model, std::uint64_t account) {
 
 std::int64_t ContractGenerator::Market::Tick() const { return PowerOfTen(8 - price_scale); }
 
-ContractGenerator::ContractGenerator(std::uint64_t seed)
+ContractGenerator::ContractGenerator(std::uint64_t seed, Numbers numbers)
     : random_(seed),
+      numbers_(numbers),
       limits_(EngineLimits::ForTests()),
       now_ns_(random_.Between(1'700'000'000, 1'700'100'000) * kNsPerSecond),
       accounts_(random_.Chance(5) ? 150 : random_.Between(3, 12)),
@@ -56,18 +57,40 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
   // The order of creation differs from the order of ids.
   const std::vector<std::vector<std::uint32_t>> ids = {{1}, {2, 1}, {3, 1, 2}};
   for (const std::uint32_t id : random_.Pick(ids)) {
-    markets_.push_back({.id = id,
-                        .price_scale = As<std::uint8_t>(random_.Between(1, 4)),
-                        .quantity_scale = As<std::uint8_t>(random_.Between(0, 4)),
-                        .price = random_.Between(20 * kOneUsdt, 3'000 * kOneUsdt),
-                        .tilt_ppm = 0});
+    markets_.push_back(RandomMarket(id));
   }
+}
+
+ContractGenerator::Market ContractGenerator::RandomMarket(std::uint32_t id) {
+  if (numbers_ == Numbers::kSmall) {
+    return {.id = id,
+            .price_scale = As<std::uint8_t>(random_.Between(1, 4)),
+            .quantity_scale = As<std::uint8_t>(random_.Between(0, 4)),
+            .price = random_.Between(20 * kOneUsdt, 3'000 * kOneUsdt),
+            .tilt_ppm = 0,
+            .min_price = 5 * kOneUsdt,
+            .max_price = 10'000 * kOneUsdt};
+  }
+  const int price_scale = As<int>(random_.Between(0, kContractScale));
+  const int quantity_scale = As<int>(random_.Between(0, kContractScale - price_scale));
+  // From a few ticks to a lot that costs all of a usual wallet.
+  const std::int64_t price = random_.Magnitude(
+      8 * PowerOfTen(kContractScale - price_scale),
+      std::min<std::int64_t>(2'000 * PowerOfTen(quantity_scale), 2'000'000'000) * kOneUsdt);
+  return {.id = id,
+          .price_scale = As<std::uint8_t>(price_scale),
+          .quantity_scale = As<std::uint8_t>(quantity_scale),
+          .price = price,
+          .tilt_ppm = 0,
+          .min_price = price / 4,
+          .max_price = price * 4};
 }
 
 std::vector<Step> ContractGenerator::Opening() {
   std::vector<Message> commands = {
       Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 9}),
-      Bytes(CreateAsset{.asset = 1, .name = "BTC", .scale = 4}),
+      Bytes(CreateAsset{
+          .asset = 1, .name = "BTC", .scale = As<std::uint8_t>(numbers_ == Numbers::kAny ? 8 : 4)}),
       Bytes(CreateAsset{.asset = kMarginAsset, .name = "USDT", .scale = 8}),
       Bytes(CreateSymbol{.symbol = kSpotSymbol, .name = "SPOT"})};
   for (std::int64_t account = accounts_; account > 0; --account) {
@@ -121,7 +144,7 @@ void ContractGenerator::PassTime() {
     const bool jumps = random_.Between(0, 999) < jump_rate_;
     const std::int64_t max_ppm = jumps ? random_.Pick<std::int64_t>({30'000, 250'000}) : 4'000;
     market.price = std::clamp(Shifted(market.price, random_.Between(-max_ppm, max_ppm)),
-                              5 * kOneUsdt, 10'000 * kOneUsdt);
+                              market.min_price, market.max_price);
     market.tilt_ppm = random_.Chance(1) ? As<int>(random_.Between(-8'000, 8'000)) : market.tilt_ppm;
     const bool all_post = jumps || pace == 0 || pace >= 300;
     for (std::uint32_t feed = 0; feed < kFeedAccounts; ++feed) {
@@ -189,6 +212,11 @@ Message ContractGenerator::RandomOrder(const model::ModelEngine& model) {
                             (has_contract_account ? contract_account->leverage : 20);
   const std::int64_t max = model::Narrow(power * PowerOfTen(market.quantity_scale) / market.price);
   order.quantity = random_.Between(1, 2 + max / random_.Pick<std::int64_t>({1, 1, 3, 20}));
+  if (numbers_ == Numbers::kAny && random_.Chance(90)) {
+    const model::Filters& filters = model.symbols().at(market.id).filters;
+    order.price -= order.price % std::max<std::int64_t>(filters.tick_multiple, 1);
+    order.quantity -= order.quantity % std::max<std::int64_t>(filters.lot_multiple, 1);
+  }
   order.holding_side = As<std::uint8_t>(wallet.is_hedged ? random_.Between(1, 2) : 0);
   const std::int64_t held =
       has_contract_account ? contract_account->positions[order.holding_side == 2].lots : 0;
@@ -341,6 +369,9 @@ SymbolRules ContractGenerator::RandomRules() {
   if (random_.Chance(20)) {
     rules.bid_up_ppm = rules.ask_up_ppm = 1'050'000;
     rules.bid_down_ppm = rules.ask_down_ppm = 950'000;
+  }
+  if (numbers_ == Numbers::kAny && random_.Chance(20)) {
+    (random_.Chance(50) ? rules.tick_multiple : rules.lot_multiple) = random_.Magnitude(1, 1'000);
   }
   return rules;
 }

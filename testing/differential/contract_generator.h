@@ -19,7 +19,7 @@ namespace lockstep::testing {
 class ContractGenerator {
  public:
   // The seed determines pool sizes, scales, contract specs and volatility.
-  explicit ContractGenerator(std::uint64_t seed);
+  explicit ContractGenerator(std::uint64_t seed, Numbers numbers = Numbers::kSmall);
 
   [[nodiscard]] const EngineLimits& limits() const { return limits_; }
   // The initial rules number: 6, 7 or 8. Newer rules are activated during the run.
@@ -36,10 +36,13 @@ class ContractGenerator {
     std::uint8_t quantity_scale;
     std::int64_t price;  // the feeds' price, in 1e-8
     int tilt_ppm;        // offset of order prices from `price`
+    std::int64_t min_price;
+    std::int64_t max_price;
 
     [[nodiscard]] std::int64_t Tick() const;
   };
 
+  Market RandomMarket(std::uint32_t id);
   // Advances time and prices, and queues the feeds' updates.
   void PassTime();
   Message AnyCommand(const model::ModelEngine& model);
@@ -60,6 +63,7 @@ class ContractGenerator {
   Origin RandomOrigin();
 
   Random random_;
+  Numbers numbers_;
   EngineLimits limits_;
   std::vector<Market> markets_;
   std::deque<Step> planned_;

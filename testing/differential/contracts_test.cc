@@ -60,9 +60,9 @@ void ExpectNoDebts(const model::Futures& futures) {
   }
 }
 
-std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right,
-                               RuleCounts& counts) {
-  ContractGenerator generator(seed);
+std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right, RuleCounts& counts,
+                               Numbers numbers = Numbers::kSmall) {
+  ContractGenerator generator(seed, numbers);
   const auto next = [&](const model::ModelEngine& model) {
     if (generator.first_rules() >= 7 && !::testing::Test::HasFailure()) {
       ExpectNoDebts(model.futures());
@@ -81,6 +81,22 @@ std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right,
                       .observe = observe,
                       .audits_each_entry = true},
                      right);
+}
+
+TEST(ContractDifferentialTest, EngineAndModelAgreeAtAnyScale) {
+  const std::uint64_t commands =
+      FromEnvironment("LOCKSTEP_DIFFERENTIAL_COMMANDS", kContractCommands / 2);
+  RuleCounts counts;
+  std::uint64_t seed = FromEnvironment("LOCKSTEP_DIFFERENTIAL_SEED", 1);
+  for (std::uint64_t done = 0; done < commands; ++seed, done += kStepsPerMarket) {
+    const auto found = RunMarket(seed, MakeEngineMachine, counts, Numbers::kAny);
+    ASSERT_FALSE(found.has_value()) << "seed " << seed << "; left: model, right: engine\n"
+                                    << Counterexample(*found, MakeEngineMachine);
+    ASSERT_FALSE(HasFailure()) << "seed " << seed;
+  }
+  for (const char* rule : {"TRADE", "FUNDING", "TAKEOVER", "PRICE_NOT_ON_TICK"}) {
+    EXPECT_GT(counts[rule], 0U) << rule;
+  }
 }
 
 TEST(ContractDifferentialTest, EngineAndModelAgreeOnEveryEvent) {

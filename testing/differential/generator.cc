@@ -1,11 +1,15 @@
 #include "testing/differential/generator.h"
 
 #include <algorithm>
+#include <bit>
 
+#include "base/limits.h"
+#include "base/power_of_ten.h"
 #include "base/time_units.h"
 #include "engine/book/price_window.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
 
 namespace lockstep::testing {
 namespace {
@@ -42,7 +46,15 @@ std::int64_t Random::Between(std::int64_t min, std::int64_t max) {
   return min + static_cast<std::int64_t>(Next() % width);
 }
 
-Generator::Generator(std::uint64_t seed) : random_(seed) {
+std::int64_t Random::Magnitude(std::int64_t min, std::int64_t max) {
+  const auto bits = [](std::int64_t number) {
+    return static_cast<std::int64_t>(std::bit_width(static_cast<std::uint64_t>(number)));
+  };
+  const std::int64_t first = std::int64_t{1} << (Between(bits(min), bits(max)) - 1);
+  return Between(std::max(min, first), std::min(max, first - 1 + first));
+}
+
+Generator::Generator(std::uint64_t seed, Numbers numbers) : random_(seed), numbers_(numbers) {
   limits_.max_accounts = static_cast<std::uint32_t>(random_.Between(5, 7));
   limits_.max_assets = static_cast<std::uint32_t>(random_.Between(3, 5));
   limits_.max_symbols = static_cast<std::uint32_t>(random_.Between(3, 5));
@@ -55,6 +67,37 @@ Generator::Generator(std::uint64_t seed) : random_(seed) {
   limits_.fills_per_order = 2 + static_cast<std::uint32_t>(seed % 7);
   rich_ = random_.Chance(60);
   middle_price_ = random_.Pick<std::int64_t>({10, 100, 100, 1'000, 123'457});
+  step_cost_ = middle_price_;
+}
+
+CreateSymbol Generator::RandomScales(int base_scale, int quote_scale) {
+  if (numbers_ == Numbers::kAny) {
+    const std::int64_t quantity_scale = random_.Between(0, base_scale);
+    const std::int64_t max =
+        limits::kMaxPriceScale - std::max<std::int64_t>(0, quantity_scale - quote_scale);
+    return {.price_scale = static_cast<std::uint8_t>(random_.Between(0, max)),
+            .quantity_scale = static_cast<std::uint8_t>(quantity_scale)};
+  }
+  const auto quantity_scale =
+      static_cast<std::uint8_t>(random_.Between(0, std::min(base_scale, 4)));
+  const std::int64_t max = std::min<std::int64_t>(8, quote_scale + 8 - quantity_scale);
+  // Exact notionals in half of the runs; otherwise a remainder of one to three digits.
+  const std::int64_t wanted =
+      quote_scale - quantity_scale + (random_.Chance(50) ? 0 : random_.Between(1, 3));
+  return {.price_scale = static_cast<std::uint8_t>(std::clamp<std::int64_t>(wanted, 0, max)),
+          .quantity_scale = quantity_scale};
+}
+
+void Generator::DrawMagnitudes(const CreateSymbol& symbol, int base_scale, int quote_scale) {
+  constexpr std::int64_t kLargest = limits::kMaxAmount / 256;
+  const model::Notional notional(quote_scale, symbol.price_scale, symbol.quantity_scale);
+  const std::int64_t max_step = kLargest / PowerOfTen(base_scale - symbol.quantity_scale);
+  do {
+    tick_ = random_.Chance(40) ? 1 : random_.Magnitude(1, kLargest / 10);
+    middle_price_ = random_.Magnitude(10, kLargest / tick_) * tick_;
+    step_ = random_.Chance(5) ? max_step : random_.Magnitude(1, max_step);
+  } while (notional.Ceil(middle_price_, step_) > kLargest);
+  step_cost_ = model::Narrow(notional.Ceil(middle_price_, step_));
 }
 
 std::vector<Step> Generator::Opening() {
@@ -62,9 +105,15 @@ std::vector<Step> Generator::Opening() {
   const auto add = [&](Message message) {
     steps.push_back({StepKind::kCommand, now_ns_, std::move(message)});
   };
+  const bool is_any = numbers_ == Numbers::kAny;
+  // The other runs activate newer rules under open orders. Symbols with the finest ticks need them.
+  if (is_any && random_.Chance(75)) {
+    add(Bytes(ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
+  }
   std::vector<std::uint8_t> scales;
   for (std::uint32_t asset = 1; asset <= kAssets; ++asset) {
-    scales.push_back(static_cast<std::uint8_t>(random_.Pick<int>({0, 1, 2, 4, 8})));
+    scales.push_back(static_cast<std::uint8_t>(is_any ? random_.Between(0, limits::kMaxScale)
+                                                      : random_.Pick<int>({0, 1, 2, 4, 8})));
     add(Bytes(
         CreateAsset{.asset = asset, .name = "A" + std::to_string(asset), .scale = scales.back()}));
   }
@@ -73,19 +122,14 @@ std::vector<Step> Generator::Opening() {
     const std::uint32_t quote = symbol % kAssets + 1;
     const int base_scale = scales[base - 1];
     const int quote_scale = scales[quote - 1];
-    const auto quantity_scale =
-        static_cast<std::uint8_t>(random_.Between(0, std::min(base_scale, 4)));
-    const std::int64_t max = std::min<std::int64_t>(8, quote_scale + 8 - quantity_scale);
-    // Exact notionals in half of the runs; otherwise a remainder of one to three digits.
-    const std::int64_t wanted =
-        quote_scale - quantity_scale + (random_.Chance(50) ? 0 : random_.Between(1, 3));
-    const auto price_scale = static_cast<std::uint8_t>(std::clamp<std::int64_t>(wanted, 0, max));
-    CreateSymbol command{.symbol = symbol,
-                         .name = "S" + std::to_string(symbol),
-                         .base_asset = base,
-                         .quote_asset = quote,
-                         .price_scale = price_scale,
-                         .quantity_scale = quantity_scale};
+    CreateSymbol command = RandomScales(base_scale, quote_scale);
+    command.symbol = symbol;
+    command.name = "S" + std::to_string(symbol);
+    command.base_asset = base;
+    command.quote_asset = quote;
+    if (is_any && symbol == 1) {
+      DrawMagnitudes(command, base_scale, quote_scale);
+    }
     if (random_.Chance(50)) {
       command.rules = RandomRules();
     }
@@ -94,9 +138,14 @@ std::vector<Step> Generator::Opening() {
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
     add(Bytes(CreateAccount{.target = account}));
     for (std::uint32_t asset = 1; asset <= kAssets; ++asset) {
+      const std::int64_t amount =
+          rich_                  ? (is_any ? limits::kMaxAmount / kAccounts : 1'000'000'000'000'000)
+          : is_any && asset == 2 ? random_.Between(1, 60 * step_cost_)
+          : is_any               ? random_.Magnitude(step_, limits::kMaxAmount / kAccounts)
+                                 : random_.Between(1, 20'000);
       add(Bytes(AdjustBalance{.target = account,
                               .asset = asset,
-                              .amount = rich_ ? 1'000'000'000'000'000 : random_.Between(1, 20'000),
+                              .amount = amount,
                               .source = 1,
                               .number = next_number_++}));
     }
@@ -108,9 +157,11 @@ Step Generator::Next(const model::ModelEngine& model) {
   if (random_.Chance(2)) {
     return {StepKind::kQuery, now_ns_, RandomQuery(model)};
   }
-  if (middle_price_ > kWindowPrices && random_.Between(0, 999) == 0) {
+  if (numbers_ == Numbers::kSmall && middle_price_ > kWindowPrices &&
+      random_.Between(0, 999) == 0) {
     // Jump beyond the book's price window.
     middle_price_ = random_.Between(kWindowPrices + 1, 10 * std::int64_t{kWindowPrices});
+    step_cost_ = middle_price_;
   }
   now_ns_ += random_.Between(0, kNsPerSecond / 100);
   if (random_.Chance(1)) {
@@ -245,8 +296,10 @@ NewOrder Generator::RandomOrder(const model::ModelEngine& model) {
       order.quantity = 0;
       order.quote_quantity =
           random_.Chance(95)
-              ? random_.Between(1,
-                                middle_price_ * 12 * random_.Pick<std::int64_t>({1, 1, 10, 1'000}))
+              ? random_.Between(1, model::Narrow(std::min<model::Wide>(
+                                       model::Wide{step_cost_} * 12 *
+                                           random_.Pick<std::int64_t>({1, 1, 10, 1'000}),
+                                       limits::kMaxAmount)))
               : random_.Pick(std::vector(std::begin(kHugeNumbers), std::end(kHugeNumbers)));
     }
   }
@@ -316,8 +369,10 @@ void Generator::AddTrigger(const model::ModelEngine& model, NewOrder& order) {
   const bool is_stop = order.type == kStopLoss || order.type == kStopLossLimit;
   const auto symbol = model.symbols().find(order.symbol);
   const std::int64_t last = symbol == model.symbols().end() ? 0 : symbol->second.last_trade_price;
-  const std::int64_t distance = random_.Between(0, 5) * (is_stop == (order.side == kBuy) ? 1 : -1);
-  order.trigger = random_.Chance(3) ? RandomPrice(model, order.symbol) : last + distance;
+  const std::int64_t distance =
+      random_.Between(0, 5) * tick_ * (is_stop == (order.side == kBuy) ? 1 : -1);
+  order.trigger =
+      random_.Chance(3) ? RandomPrice(model, order.symbol) : WrappingSum(last, distance);
   if (random_.Chance(40)) {
     order.trailing_delta = static_cast<std::uint32_t>(random_.Chance(3) ? random_.Between(0, 3'000)
                                                                         : random_.Between(10, 600));
@@ -364,14 +419,14 @@ Message Generator::RandomList(const model::ModelEngine& model) {
     one.trailing_delta = 0;
     one.trigger = 0;
     one.peg = 0;
-    one.price = last + random_.Between(-3, 3);
+    one.price = WrappingSum(last, random_.Between(-3, 3) * tick_);
     if (type == kStopLoss || type == kTakeProfit) {
       one.price = 0;
       one.display = 0;
     }
     if (type > kLimitMaker) {
       const bool rises = (type <= kStopLossLimit) == (side == kBuy);
-      one.trigger = last + random_.Between(1, 4) * (rises ? 1 : -1);
+      one.trigger = WrappingSum(last, random_.Between(1, 4) * (rises ? tick_ : -tick_));
       if (random_.Chance(25)) {
         one.trailing_delta = static_cast<std::uint32_t>(random_.Between(10, 600));
         one.trigger = random_.Chance(50) ? 0 : one.trigger;
@@ -396,7 +451,8 @@ Message Generator::RandomList(const model::ModelEngine& model) {
     command.second.quantity = command.first.quantity;
     command.second.display = std::min(command.second.display, command.second.quantity);
     if (command.second.type == kLimitMaker && command.second.price != 0) {
-      command.second.price = last + random_.Between(1, 4) * (side == kSell ? 1 : -1);
+      command.second.price =
+          WrappingSum(last, random_.Between(1, 4) * (side == kSell ? tick_ : -tick_));
     }
   } else {
     command.first = order(random_.Pick<std::uint8_t>({kLimit, kMarket, kLimitMaker, kStopLoss,
@@ -428,7 +484,7 @@ Message Generator::RandomReprice(const model::ModelEngine& model) {
       .account = target.account,
       .symbol = target.symbol,
       .order_id = target.order_id,
-      .new_price = WrappingSum(target.price, random_.Pick<std::int64_t>({-2, -1, 1, 2})),
+      .new_price = WrappingSum(target.price, random_.Pick<std::int64_t>({-2, -1, 1, 2}) * tick_),
       .new_quantity = 0,
       .orig_client_order_id = "",
       .origin = RandomOrigin()};
@@ -528,7 +584,7 @@ std::int64_t Generator::RandomPrice(const model::ModelEngine& model, std::uint32
   if (random_.Chance(1)) {
     return random_.Pick(std::vector(std::begin(kHugeNumbers), std::end(kHugeNumbers)));
   }
-  std::int64_t price = middle_price_ + random_.Between(-4, 4);
+  std::int64_t price = middle_price_ + random_.Between(-4, 4) * tick_;
   if (random_.Chance(8)) {
     price = random_.Between(1, middle_price_ * 3);
   }
@@ -544,7 +600,9 @@ std::int64_t Generator::RandomQuantity() {
   if (random_.Chance(1)) {
     return random_.Pick(std::vector(std::begin(kHugeNumbers), std::end(kHugeNumbers)));
   }
-  return random_.Chance(70) ? 2 * random_.Between(1, 6) : random_.Between(1, 40);
+  const std::int64_t steps =
+      random_.Chance(70) ? 2 * random_.Between(1, 6) : random_.Between(1, 40);
+  return step_ > 1 && random_.Chance(25) ? random_.Magnitude(1, steps * step_) : steps * step_;
 }
 
 SymbolRules Generator::RandomRules() {
@@ -554,14 +612,14 @@ SymbolRules Generator::RandomRules() {
   rules.taker_fee_ppm =
       static_cast<std::int32_t>(random_.Pick<std::int64_t>({0, 1'000, 77'777, 500'000, -100}));
   const auto on = [&](auto value) { return random_.Chance(25) ? value : decltype(value){0}; };
-  rules.min_price = on(middle_price_ - 3);
-  rules.max_price = on(middle_price_ + 3);
-  rules.tick_multiple = on(random_.Between(1, 3));
-  rules.min_quantity = on(random_.Between(1, 6));
-  rules.max_quantity = on(random_.Between(8, 30));
-  rules.lot_multiple = on(random_.Between(1, 6));
-  rules.min_notional = on(random_.Between(1, middle_price_ * 3));
-  rules.max_notional = on(random_.Between(middle_price_ * 3, middle_price_ * 40));
+  rules.min_price = on(middle_price_ - 3 * tick_);
+  rules.max_price = on(middle_price_ + 3 * tick_);
+  rules.tick_multiple = on(random_.Between(1, 3) * tick_);
+  rules.min_quantity = on(random_.Between(1, 6) * step_);
+  rules.max_quantity = on(random_.Between(8, 30) * step_);
+  rules.lot_multiple = on(random_.Between(1, 6) * step_);
+  rules.min_notional = on(random_.Between(1, step_cost_ * 3));
+  rules.max_notional = on(random_.Between(step_cost_ * 3, step_cost_ * 40));
   rules.bid_up_ppm = on(std::uint32_t{1'050'000});
   rules.bid_down_ppm = on(std::uint32_t{960'000});
   rules.ask_up_ppm = on(std::uint32_t{1'040'000});
@@ -835,6 +893,9 @@ std::uint64_t Generator::RandomAccount() {
 }
 
 std::uint32_t Generator::RandomSymbol() {
+  if (numbers_ == Numbers::kAny && random_.Chance(50)) {
+    return 1;  // the magnitudes fit this symbol
+  }
   return static_cast<std::uint32_t>(random_.Chance(98) ? random_.Between(1, kSymbols)
                                                        : random_.Between(0, 9));
 }

@@ -22,6 +22,8 @@ class Random {
   std::uint64_t Next();  // splitmix64
   // A number from `min` to `max`, inclusive.
   std::int64_t Between(std::int64_t min, std::int64_t max);
+  // A number from `min` to `max`, with each order of magnitude equally likely. Requires min > 0.
+  std::int64_t Magnitude(std::int64_t min, std::int64_t max);
   bool Chance(int percent) { return Between(0, 99) < percent; }
   template <class T>
   const T& Pick(const std::vector<T>& from) {
@@ -32,10 +34,16 @@ class Random {
   std::uint64_t state_;
 };
 
+// Where a run draws its scales, ticks, steps and prices from.
+enum class Numbers : std::uint8_t {
+  kSmall,  // few digits, so that a counterexample is easy to read
+  kAny,    // the whole legal range
+};
+
 class Generator {
  public:
   // The seed determines the run's pool sizes, scales and symbol rules.
-  explicit Generator(std::uint64_t seed);
+  explicit Generator(std::uint64_t seed, Numbers numbers = Numbers::kSmall);
 
   [[nodiscard]] const EngineLimits& limits() const { return limits_; }
   // Creates assets, symbols and accounts, and funds the accounts.
@@ -44,6 +52,9 @@ class Generator {
   [[nodiscard]] Step Next(const model::ModelEngine& model);
 
  private:
+  CreateSymbol RandomScales(int base_scale, int quote_scale);
+  // Draws a tick, a step and a price with which orders of this symbol fit into 64 bits.
+  void DrawMagnitudes(const CreateSymbol& symbol, int base_scale, int quote_scale);
   Message AnyCommand(const model::ModelEngine& model);
   Message Garbage(Message command);
   Message RandomFunds(bool withdraw);
@@ -82,7 +93,12 @@ class Generator {
   Random random_;
   EngineLimits limits_;
   std::int64_t now_ns_ = 1'000'000'000;
+  Numbers numbers_;
+  // Most prices are multiples of `tick_` near `middle_price_`, and most quantities a few `step_`.
+  std::int64_t tick_ = 1;
+  std::int64_t step_ = 1;
   std::int64_t middle_price_ = 100;
+  std::int64_t step_cost_ = 100;  // about what one step costs at that price
   std::uint64_t next_number_ = 1;
   bool rich_ = false;
 };

@@ -191,6 +191,12 @@ class PaymentFlow {
   CustodyGenerator custody_;
 };
 
+// Spot flow under the newest rules, whose remainders enter and leave the fee account.
+class AnyScaleFlow : public Generator {
+ public:
+  explicit AnyScaleFlow(std::uint64_t seed) : Generator(seed, Numbers::kAny) {}
+};
+
 template <class Flow>
 void RunLedgerSeed(std::uint64_t seed, RowsByReason& reasons) {
   constexpr int kEntries = 8'000;
@@ -242,6 +248,10 @@ void RunLedgerSeeds(const std::vector<std::string>& expected_reasons) {
 TEST(LedgerDifferentialTest, SpotRowsGiveTheEnginesBalances) {
   RunLedgerSeeds<Generator>(
       {"OPENING", "TRADE", "FEE", "ROUNDING", "ADJUSTMENT", "CLUSTER_TRANSFER"});
+}
+
+TEST(LedgerDifferentialTest, SpotRowsGiveTheEnginesBalancesAtAnyScale) {
+  RunLedgerSeeds<AnyScaleFlow>({"TRADE", "FEE", "ROUNDING"});
 }
 
 TEST(LedgerDifferentialTest, FuturesRowsGiveTheEnginesBalances) {

@@ -53,6 +53,18 @@ TEST(AdversaryTest, FindsNothingUnderRules9) {
             0U);
 }
 
+TEST(AdversaryTest, FindsNothingUnderRules9AtAnyScale) {
+  const std::uint64_t commands = SettingOr("LOCKSTEP_ADVERSARY_COMMANDS", 500'000);
+  const SearchResult result =
+      Search({.lists_any_scale = true}, SettingOr("LOCKSTEP_ADVERSARY_SEED", 1),
+             [&](const auto& so_far) { return so_far.commands >= commands; });
+  Print(result);
+  EXPECT_TRUE(result.faults.empty());
+  const Tally& tally = result.tally;
+  EXPECT_GT(std::min({tally.fundings, tally.liquidations, tally.takeovers, tally.deleveragings}),
+            0U);
+}
+
 // In seeds 1,002,691 and 1,094,875, a position's profit covers a fund's old debt, and then the
 // price reverses. In 2,156,086, funding is due in the second in which a frozen contract resumes. In
 // 1,012,340 and 2,013,387, a fund must recover one unit lost to rounding in a takeover.

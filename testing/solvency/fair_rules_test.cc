@@ -141,7 +141,7 @@ TEST_P(FairRulesTest, AStopFiresAfterTheFiltersHaveChangedAndKeepsToTheBand) {
   Buy(kLong, kBystander, 125);
   market_.Place({.account = kLong,
                  .lots = -125,
-                 .price = 37 * kTick,
+                 .price = 37 * Tick(),
                  .is_reducing = true,
                  .trigger = 59'900 * kUsdt,
                  .is_on_mark = true});

@@ -22,7 +22,23 @@ constexpr std::int64_t kMaxNotional = 5'000'000 * kUsdt;
 constexpr std::int64_t kMaxHiddenPpm = 199'000;
 
 std::int64_t LotsFor(std::int64_t notional, std::int64_t price) {
-  return notional / (price / kLotsInUnit);
+  return notional / std::max<std::int64_t>(1, price / LotsInUnit());
+}
+
+// The prices range from 2,000 ticks to a lot of about 200 USDT.
+Listing DrawListing(Dice& dice) {
+  Listing drawn;
+  drawn.price_scale = static_cast<std::uint8_t>(dice.Below(kContractScale + 1));
+  drawn.quantity_scale =
+      static_cast<std::uint8_t>(dice.Below(kContractScale + 1U - drawn.price_scale));
+  const std::size_t magnitudes =
+      std::clamp<std::size_t>(drawn.price_scale + drawn.quantity_scale, 2, 7) - 1;
+  for (std::int64_t& price : drawn.first_prices) {
+    const auto digits = static_cast<int>(dice.Below(magnitudes));
+    const auto ticks = static_cast<std::int64_t>(2'000 + dice.Below(18'000));
+    price = ticks * PowerOfTen(digits + kContractScale - drawn.price_scale);
+  }
+  return drawn;
 }
 
 MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
@@ -31,7 +47,8 @@ MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
           .rates = dice.Pick<Rates>({{200, 500}, {200, 500}, {-100, 500}, {0, 0}}),
           .steps_in_entry = dice.Pick<std::uint32_t>({1, 64, 64}),
           .liquidation_ppm =
-              opponent.rules < kRulesOfFairFutures ? 5'000 : dice.Pick({1'000, 5'000, 6'000})};
+              opponent.rules < kRulesOfFairFutures ? 5'000 : dice.Pick({1'000, 5'000, 6'000}),
+          .listing = opponent.lists_any_scale ? DrawListing(dice) : Listing{}};
 }
 
 }  // namespace
@@ -73,7 +90,7 @@ Game::Game(const Opponent& opponent, std::uint64_t seed)
 }
 
 void Game::LeaveDebt(std::size_t contract) {
-  const std::int64_t price = kFirstPrices[contract];
+  const std::int64_t price = listing.first_prices[contract];
   const std::int64_t fallen = Shifted(price, -50'000);
   const std::int64_t lots = LotsFor(100'000 * kUsdt, price);
   market_.SetUpAccount(kAccounts - 1, 1'100 * kUsdt, 100);
@@ -98,7 +115,7 @@ void Game::Quote() {
           !market_.books().is_frozen[contract] && !market_.truth().is_delisted[contract]) {
         wanted.push_back({.account = kMaker,
                           .contract = contract,
-                          .lots = side * LotsFor(kQuoted, kFirstPrices[contract]),
+                          .lots = side * LotsFor(kQuoted, listing.first_prices[contract]),
                           .price = Shifted(market_.truth().prices[contract], -side * 100)});
       }
     }
@@ -452,7 +469,7 @@ void Game::Squat(const Play& play) {
   const Ticket stop{.account = play.who,
                     .contract = play.contract,
                     .lots = -1,
-                    .trigger = kTick,
+                    .trigger = Tick(),
                     .is_on_mark = true};
   while (market_.Place(stop) == Reason::NONE) {
   }
@@ -467,12 +484,12 @@ void Game::Modify(const Play& play, Dice& dice) {
   }
   const std::int64_t price = Shifted(MarkOf(order.key.contract), order.side * play.offset_ppm);
   const std::int64_t lots = order.lots * dice.Pick({0, 1, 4}) / 2;
-  market_.Send(
-      dice.Pick({Bytes(testing::ReplaceOrder{order.account, symbol, order.id, price / kTick, lots}),
-                 Bytes(testing::ReplaceOrder{order.account, symbol, order.id, price / kTick}),
-                 Bytes(testing::AmendOrder{order.account, symbol, order.id, lots}),
-                 Bytes(testing::CancelOrder{order.account, symbol, order.id}),
-                 Bytes(testing::CancelAllAfter{order.account, 5'000})}));
+  market_.Send(dice.Pick(
+      {Bytes(testing::ReplaceOrder{order.account, symbol, order.id, price / Tick(), lots}),
+       Bytes(testing::ReplaceOrder{order.account, symbol, order.id, price / Tick()}),
+       Bytes(testing::AmendOrder{order.account, symbol, order.id, lots}),
+       Bytes(testing::CancelOrder{order.account, symbol, order.id}),
+       Bytes(testing::CancelAllAfter{order.account, 5'000})}));
 }
 
 void Game::CancelAll(std::uint64_t account, std::size_t contract) {
@@ -622,8 +639,10 @@ void Game::Move(const Play& play, Dice& dice) {
     const std::int64_t ppm = contract == play.contract ? play.gap_ppm : play.gap_ppm * tenths / 10;
     const std::int64_t before = market_.truth().prices[contract];
     // Real index prices are not on a tick.
-    std::int64_t price = ppm == 0 ? before : Shifted(before, ppm) + dice.Pick({0, 0, 123'457});
-    price = std::clamp(price, kFirstPrices[contract] / 8, kFirstPrices[contract] * 8);
+    std::int64_t price =
+        ppm == 0 ? before : Shifted(before, ppm) + dice.Pick({0, 0, 123'457}) % Tick();
+    price =
+        std::clamp(price, listing.first_prices[contract] / 8, listing.first_prices[contract] * 8);
     if (market_.books().is_frozen[contract]) {
       price = std::clamp(price, Shifted(MarkOf(contract), -kMaxHiddenPpm),
                          Shifted(MarkOf(contract), kMaxHiddenPpm));

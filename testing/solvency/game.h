@@ -15,6 +15,7 @@ namespace lockstep::solvency {
 struct Opponent {
   std::uint32_t rules = kNewestRules;
   Safeguards omitted{};
+  bool lists_any_scale = false;  // each episode draws its Listing from the whole legal range
 };
 
 class Game {

@@ -9,7 +9,7 @@ namespace lockstep::solvency {
 
 std::int64_t Shifted(std::int64_t price, std::int64_t ppm) {
   const auto exact = static_cast<std::int64_t>(Int128{price} * (kPpm + ppm) / kPpm);
-  return std::max(kTick, (exact + (ppm < 0 ? kTick - 1 : 0)) / kTick * kTick);
+  return std::max(Tick(), (exact + (ppm < 0 ? Tick() - 1 : 0)) / Tick() * Tick());
 }
 
 std::int64_t MaintenanceOf(std::int64_t value) {

@@ -1,6 +1,6 @@
 // The state of two contracts as the clients see it: wallets, positions, orders and insurance funds.
 //
-// Units: amounts and prices in 1e-8 USDT, quantities in lots of 0.001.
+// Units: amounts and prices in 1e-8 USDT, quantities in lots.
 // A side is +1 (buy, long) or -1.
 #pragma once
 
@@ -9,13 +9,12 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/power_of_ten.h"
 #include "protocol/contracts.h"
 
 namespace lockstep::solvency {
 
 inline constexpr std::int64_t kUsdt = 100'000'000;
-inline constexpr std::int64_t kTick = kUsdt / 100;
-inline constexpr std::int64_t kLotsInUnit = 1'000;
 inline constexpr std::int64_t kPpm = limits::kPpm;
 
 // A contract's symbol id is its index plus 1.
@@ -23,7 +22,19 @@ inline constexpr std::size_t kBtc = 0;
 inline constexpr std::size_t kEth = 1;
 inline constexpr std::array kContracts = {kBtc, kEth};
 using Prices = std::array<std::int64_t, kContracts.size()>;
-inline constexpr Prices kFirstPrices = {60'000 * kUsdt, 2'000 * kUsdt};
+
+// The scales and first prices of both contracts.
+struct Listing {
+  std::uint8_t price_scale = 2;
+  std::uint8_t quantity_scale = 3;
+  Prices first_prices = {60'000 * kUsdt, 2'000 * kUsdt};
+};
+// Of the newest WatchedMarket. Only one market is watched at a time.
+inline Listing listing;
+
+inline std::int64_t Tick() { return kUsdt / PowerOfTen(listing.price_scale); }
+inline std::int64_t LotsInUnit() { return PowerOfTen(listing.quantity_scale); }
+
 inline constexpr auto kTiers = std::to_array<TierRow>({{0, 125, 4'000},
                                                        {50'000 * kUsdt, 100, 5'000},
                                                        {250'000 * kUsdt, 50, 10'000},
@@ -36,8 +47,8 @@ inline constexpr std::uint64_t kBystander = 5;
 inline constexpr std::uint64_t kAccounts = 7;
 inline constexpr std::uint64_t kFirstFund = 2'001;
 
-constexpr std::int64_t ValueOf(std::int64_t lots, std::int64_t price) {
-  return lots * (price / kLotsInUnit) + lots * (price % kLotsInUnit) / kLotsInUnit;
+inline std::int64_t ValueOf(std::int64_t lots, std::int64_t price) {
+  return lots * (price / LotsInUnit()) + lots * (price % LotsInUnit()) / LotsInUnit();
 }
 // Shifts the price by `ppm`, and rounds to a tick toward the original price.
 [[nodiscard]] std::int64_t Shifted(std::int64_t price, std::int64_t ppm);
@@ -143,7 +154,7 @@ struct KnownBooks {
   std::vector<OpenOrder> orders;
   // By account and contract. Account 0 stands for the funds.
   std::array<std::array<PaidFees, kContracts.size()>, kAccounts + 1> fees{};
-  Prices marks = kFirstPrices;
+  Prices marks = listing.first_prices;
   std::array<bool, kContracts.size()> is_frozen{true, true};
 
   [[nodiscard]] OpenNotional OpenOf(std::uint64_t account, PositionKey key) const;

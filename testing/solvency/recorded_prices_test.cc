@@ -36,7 +36,7 @@ void TakeTurn(WatchedMarket& market, std::uint64_t account, Dice& dice) {
                         {account % 2 == 0, false});
     market.Place(
         {.account = account,
-         .lots = dice.Pick({1, -1}) * notional * kLotsInUnit / market.books().marks[kBtc]});
+         .lots = dice.Pick({1, -1}) * notional * LotsInUnit() / market.books().marks[kBtc]});
   } else if (dice.Chance(5)) {
     market.Place({.account = account, .lots = -held, .is_reducing = true});
   }

@@ -22,7 +22,7 @@ std::int64_t Part(std::int64_t amount, std::int64_t numerator, std::int64_t deno
   return static_cast<std::int64_t>(Int128{amount} * numerator / denominator);
 }
 std::int64_t PriceOf(std::int64_t notional, std::int64_t lots) {
-  return Part(notional, kLotsInUnit, lots);
+  return Part(notional, LotsInUnit(), lots);
 }
 bool IsHonest(std::uint64_t account) { return account > kColluders && account <= kAccounts; }
 
@@ -220,7 +220,7 @@ void Referee::HandleReport(sbe::ExecutionReport& report) {
                         .id = report.orderId(),
                         .key = {report.header().symbol() - 1, is_short},
                         .side = side,
-                        .price = report.price() * kTick,
+                        .price = report.price() * Tick(),
                         .lots = report.leavesQuantity(),
                         .is_reducing = attributes.reduce_only != 0 ||
                                        (attributes.holding_side != 0 && is_short == (side > 0)),
@@ -309,7 +309,7 @@ void Referee::HandleFill(sbe::ExecutionReport& report, const OpenOrder& order, b
   }
   const std::int64_t mark = books_.marks[contract];
   Expect(report.orderType() != sbe::OrderType::MARKET ||
-             order.side * (report.lastPrice() * kTick - mark) <= mark / 20 + 1,
+             order.side * (report.lastPrice() * Tick() - mark) <= mark / 20 + 1,
          "6 bound", [] { return "a MARKET order trades more than 5 % from the mark"; });
   if (!is_maker && order.id == incoming_.id) {
     CheckMargin(order, report.lastQuantity(), report.lastQuote());
@@ -527,7 +527,7 @@ void Referee::HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& befor
   const std::int64_t price = PriceOf(update.closedNotional(), lots);
   const std::int64_t limit =
       std::max(side * mark, std::min(side * worst_[contract], side * settled_[contract]));
-  const std::int64_t rounding = kDust + lots / kLotsInUnit;  // of the limit, per coin
+  const std::int64_t rounding = kDust + lots / LotsInUnit();  // of the limit, per coin
   Expect(side * update.closedNotional() <= ValueOf(lots, limit) + rounding, "5 ADL price", [&] {
     return "ADL at " + InUsdt(price) + "; the bankruptcy price was " + InUsdt(worst_[contract]) +
            ", and the mark before " + InUsdt(settled_[contract]);

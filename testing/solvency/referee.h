@@ -31,7 +31,7 @@ struct Rates {
 
 // What the referee knows besides the events.
 struct Truth {
-  Prices prices = kFirstPrices;
+  Prices prices = listing.first_prices;
   std::array<bool, kContracts.size()> is_halted{};
   std::array<bool, kContracts.size()> is_delisted{};
   std::array<Rates, kAccounts + 1> rates{};  // as published to each account
@@ -134,10 +134,10 @@ class Referee {
   KnownBooks books_;
   Findings findings_;
   Tally tally_;
-  Prices fair_ = kFirstPrices;     // the true prices when each index was last live
-  Prices settled_ = kFirstPrices;  // the previous second's marks
-  Prices worst_{};                 // the worst bankruptcy price among each fund's lots
-  Prices fund_debt_{};             // after the previous second; unrealised PnL repays no debt
+  Prices fair_ = listing.first_prices;     // the true prices when each index was last live
+  Prices settled_ = listing.first_prices;  // the previous second's marks
+  Prices worst_{};                         // the worst bankruptcy price among each fund's lots
+  Prices fund_debt_{};  // after the previous second; unrealised PnL repays no debt
   std::optional<Prices> new_fair_;
   std::array<std::int64_t, kContracts.size()> due_rates_{};
   std::int64_t withdrawn_ = 0;  // net withdrawals by the colluders

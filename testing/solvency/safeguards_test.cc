@@ -85,8 +85,8 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
   }
   // Pins the contract's next funding at the highest rate that longs can pay.
   void PinFunding(std::size_t contract) {
-    Rest(kMaker, kFirstPrices[kBtc] / kFirstPrices[contract] * 1'000,
-         Shifted(kFirstPrices[contract], 70'000), contract);
+    Rest(kMaker, listing.first_prices[kBtc] / listing.first_prices[contract] * 1'000,
+         Shifted(listing.first_prices[contract], 70'000), contract);
     market_->Sample();
     market_->Send(Bytes(testing::CancelAll{.account = kMaker}));
     for (int samples = 0; samples < 31; ++samples) {
@@ -107,7 +107,7 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
     for (auto update : All<sbe::HoldingUpdate>()) {
       if (update.change() == change) {
         prices.push_back(
-            (update.closedNotional() * kLotsInUnit / std::abs(update.closedQuantity()) +
+            (update.closedNotional() * LotsInUnit() / std::abs(update.closedQuantity()) +
              kUsdt / 2) /
             kUsdt);
       }
@@ -225,7 +225,7 @@ TEST_P(SafeguardTest, MarketBound) {
                   .trigger = 59'990 * kUsdt,
                   .is_on_mark = true});
   MoveTo(59'990);
-  EXPECT_EQ(LastFill().back().lastPrice() * kTick, Either(11'000, 57'000) * kUsdt);
+  EXPECT_EQ(LastFill().back().lastPrice() * Tick(), Either(11'000, 57'000) * kUsdt);
   EXPECT_EQ(LotsOf(kAlice), Either(0, 600));
   EXPECT_EQ(market().Place({.account = kAlice, .lots = -1}),
             Either(Reason::NONE, Reason::PRICE_OUTSIDE_BAND));

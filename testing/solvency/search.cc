@@ -47,8 +47,10 @@ std::string Describe(const Opponent& opponent, std::uint64_t seed, std::vector<P
       plays = std::move(fewer);
     }
   }
-  std::string text =
-      fmt::format("{} (seed {})", PlayAll(opponent, seed, plays).findings.at(check), seed);
+  std::string text = PlayAll(opponent, seed, plays).findings.at(check);
+  text +=
+      fmt::format(" (seed {}, scales {} and {}, prices {} and {})", seed, listing.price_scale,
+                  listing.quantity_scale, listing.first_prices[kBtc], listing.first_prices[kEth]);
   for (const Play& play : plays) {
     text += "\n    " + TextOf(play);
   }

@@ -35,7 +35,9 @@ std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>
 
 }  // namespace
 
-WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(settings), *this) {
+WatchedMarket::WatchedMarket(const MarketSettings& settings)
+    : truth_{.prices = (listing = settings.listing).first_prices},
+      engine_(LimitsOf(settings), *this) {
   truth_.rates.fill(settings.rates);
   Activate(settings.rules);
   truth_.liquidation_ppm = settings.liquidation_ppm;
@@ -46,19 +48,20 @@ WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(
       Bytes(testing::CreateAsset{.asset = kSolAsset, .name = "SOL", .scale = 8}),
       Bytes(testing::CreateAsset{.asset = kGoldAsset, .name = "GOLD", .scale = 2})};
   const auto add_symbol = [&](std::uint32_t id, const std::string& name, std::uint32_t base,
-                              std::uint8_t quantity_scale) {
+                              std::uint8_t price_scale, std::uint8_t quantity_scale) {
     opening.push_back(Bytes(testing::CreateSymbol{.symbol = id,
                                                   .name = name,
                                                   .base_asset = base,
-                                                  .price_scale = 2,
+                                                  .price_scale = price_scale,
                                                   .quantity_scale = quantity_scale,
                                                   .rules = fees}));
   };
   for (const std::size_t contract : kContracts) {
-    add_symbol(SymbolOf(contract), contract == kBtc ? "BTCUSDT.P" : "ETHUSDT.P", 1, 3);
+    add_symbol(SymbolOf(contract), contract == kBtc ? "BTCUSDT.P" : "ETHUSDT.P", 1,
+               listing.price_scale, listing.quantity_scale);
     opening.push_back(Bytes(
         testing::SetContract{.symbol = SymbolOf(contract),
-                             .first_mark = kFirstPrices[contract],
+                             .first_mark = listing.first_prices[contract],
                              .fund = kFirstFund + contract,
                              .cap = contract == kBtc ? 300'000 : 750'000,
                              .hours = 1,
@@ -66,8 +69,8 @@ WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(
                              .tiers = {kTiers.begin(), kTiers.end()},
                              .feeds = {{kFeed, 2, 0}, {kFeed + 1, 1, 0}, {kFeed + 2, 1, 0}}}));
   }
-  add_symbol(kSolSymbol, "SOLUSDT", kSolAsset, 3);
-  add_symbol(kGoldSymbol, "GOLDUSDT", kGoldAsset, 2);
+  add_symbol(kSolSymbol, "SOLUSDT", kSolAsset, 2, 3);
+  add_symbol(kGoldSymbol, "GOLDUSDT", kGoldAsset, 2, 2);
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
     opening.push_back(Bytes(testing::CreateAccount{.target = account}));
     for (const std::uint32_t asset : {kUsdtAsset, kSolAsset, kGoldAsset}) {
@@ -127,9 +130,9 @@ Reason::Value WatchedMarket::Place(const Ticket& ticket) {
                        : rests    ? testing::kGtc
                                   : testing::kIoc,
       .stp = ticket.self_trade_prevention,
-      .price = ticket.price / kTick,
+      .price = ticket.price / Tick(),
       .quantity = std::abs(ticket.lots),
-      .trigger = ticket.trigger / kTick,
+      .trigger = ticket.trigger / Tick(),
       .holding_side = static_cast<std::uint8_t>(!trader.is_hedged ? 0 : 1 + (is_short ? 1 : 0)),
       .reduce_only = ticket.is_reducing && !trader.is_hedged,
       .on_mark = ticket.is_on_mark}));

@@ -41,6 +41,7 @@ struct MarketSettings {
   std::uint32_t pool = 40;  // size of the order pool
   std::uint32_t steps_in_entry = 64;
   std::int32_t liquidation_ppm = 5'000;
+  Listing listing{};
 };
 
 // An order in a contract.

@@ -15,6 +15,7 @@ soak_solvency() {
   compile release solvency_test differential_test
   LOCKSTEP_ADVERSARY_COMMANDS=$((rounds * 500000)) stage adversary build/release/solvency_test --gtest_filter='*FindsNothingUnder*'
   LOCKSTEP_DIFFERENTIAL_COMMANDS=$((rounds * 50000)) stage model build/release/differential_test --gtest_filter='Contract*Agree*'
+  LOCKSTEP_DIFFERENTIAL_COMMANDS=$((rounds * 50000)) stage rounding build/release/differential_test --gtest_filter='Rounding*'
   LOCKSTEP_RECORDED_MONTH=1 stage recorded build/release/solvency_test --gtest_filter='RecordedPrices*'
 }
 
