@@ -721,7 +721,9 @@ Message Generator::AdminCommand(const model::ModelEngine& model) {
   for (const auto& [id, symbol] : model.symbols()) {
     if (symbol.status != sbe::TradingStatus::TRADING &&
         random_.Chance(symbol.IsCollecting() ? 5 : 60)) {
-      return Bytes(SetSymbolStatus{.symbol = id, .origin = origin});
+      return symbol.delist_ns != 0 && random_.Chance(70)
+                 ? Bytes(DelistSymbol{.symbol = id, .relists = 1, .origin = origin})
+                 : Bytes(SetSymbolStatus{.symbol = id, .origin = origin});
     }
   }
   for (const auto& [id, account] : model.accounts()) {
@@ -731,7 +733,19 @@ Message Generator::AdminCommand(const model::ModelEngine& model) {
   }
   const std::string name = random_.Pick<std::string>(
       {"", "A1", "S1", "bad name", "N1", "N2", "N3", "SixteenLongName1", "\x01"});
-  switch (random_.Between(0, 13)) {
+  switch (random_.Between(0, 15)) {
+    case 14:
+      return Bytes(RenameAsset{
+          .asset = static_cast<std::uint32_t>(random_.Between(0, kAssets)),
+          .name = random_.Chance(50) ? name : "R" + std::to_string(random_.Between(1, 9)),
+          .origin = origin});
+    case 15:
+      return Bytes(DelistSymbol{
+          .symbol = RandomSymbol(),
+          .delist_ns = random_.Pick<std::int64_t>(
+              {0, 0, now_ns_, now_ns_ + 1, now_ns_ + 2'500'000'000, -1, INT64_MAX}),
+          .relists = static_cast<std::uint8_t>(random_.Chance(10) ? random_.Between(1, 2) : 0),
+          .origin = origin});
     case 11:
       return Bytes(SetFeeTier{
           .tier = static_cast<std::uint32_t>(random_.Between(random_.Chance(5) ? 0 : 1, 10)),

@@ -86,8 +86,9 @@ void ModelEngine::CreateAsset(std::span<const std::byte> command) {
       !ReadName(PaddedName(codec), name)) {
     return Reject(INVALID_DEFINITION);
   }
-  const bool name_exists = std::any_of(
-      assets_.begin(), assets_.end(), [&](const auto& entry) { return entry.second.name == name; });
+  const bool name_exists = std::any_of(assets_.begin(), assets_.end(), [&](const auto& entry) {
+    return entry.second.IsKnownAs(name);
+  });
   if (assets_.contains(codec.asset()) || name_exists) {
     return Reject(ALREADY_EXISTS);
   }
@@ -97,6 +98,30 @@ void ModelEngine::CreateAsset(std::span<const std::byte> command) {
   Asset& asset = assets_[codec.asset()];
   asset.name = name;
   asset.scale = codec.scale();
+  events_.AssetDefinition(ResponseAddress(), codec.asset(), asset, false);
+}
+
+void ModelEngine::RenameAsset(std::span<const std::byte> command) {
+  const auto codec = Decode<sbe::RenameAsset>(command);
+  if (!assets_.contains(codec.asset())) {
+    return Reject(UNKNOWN_ASSET);
+  }
+  std::string name;
+  if (!ReadName(PaddedName(codec), name)) {
+    return Reject(INVALID_DEFINITION);
+  }
+  Asset& asset = assets_.at(codec.asset());
+  if (!asset.IsKnownAs(name)) {
+    if (std::ranges::any_of(assets_, [&](const auto& one) { return one.second.IsKnownAs(name); })) {
+      return Reject(ALREADY_EXISTS);
+    }
+    if (asset.former_names.size() == 4) {
+      return Reject(EXCHANGE_FULL);
+    }
+  }
+  asset.former_names.push_back(asset.name);
+  asset.name = name;
+  std::erase(asset.former_names, name);
   events_.AssetDefinition(ResponseAddress(), codec.asset(), asset, false);
 }
 
@@ -163,6 +188,9 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
       (symbol->is_contract && (codec.statusRaw() >= sbe::TradingStatus::CLOSED ||
                                symbol->status == sbe::TradingStatus::CLOSED))) {
     return Reject(INVALID_DEFINITION);
+  }
+  if (IsDelisted(*symbol) && codec.statusRaw() != sbe::TradingStatus::CLOSED) {
+    return Reject(MARKET_CLOSED);
   }
   if (rules_ >= 9 && symbol->status == sbe::TradingStatus::CLOSED &&
       codec.statusRaw() != sbe::TradingStatus::CLOSED) {

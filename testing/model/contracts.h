@@ -66,6 +66,9 @@ class Contracts {
   [[nodiscard]] std::int64_t MarkTicks(const Symbol& symbol, bool is_rising) const;
   [[nodiscard]] Reason CheckD(const Symbol& symbol, const OrderRequest& request) const;
 
+  // The order that a delisting cancels next; 0: none, or only deferred ones.
+  [[nodiscard]] static std::uint64_t FirstToCancel(const Symbol& symbol);
+
  private:
   using Change = sbe::HoldingChange::Value;
 
@@ -142,7 +145,6 @@ class Contracts {
   bool Visit(std::uint32_t id);
   bool Close(std::uint32_t id);
   // Returns 0 if there is no open order.
-  [[nodiscard]] static std::uint64_t FirstToCancel(const Symbol& symbol);
   void EmptyPot(std::uint32_t id);
   void RunFund(std::uint32_t id);
   [[nodiscard]] Wide DeficitOf(std::uint32_t id) const;

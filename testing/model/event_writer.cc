@@ -28,6 +28,7 @@
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
+#include "protocol/listings.h"
 
 namespace lockstep::model {
 namespace {
@@ -236,14 +237,16 @@ void EventWriter::Replayed(const EventAddress& address, const RememberedRequest&
 }
 
 void EventWriter::AssetDefinition(const EventAddress& address, std::uint32_t id, const Asset& asset,
-                                  bool image) {
+                                  bool image, const std::string& former_name) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::AssetDefinition>(bytes, sizeof(bytes));
   Header(event, address, image);
   if (!image) {
     Reply(event, address);
   }
-  event.asset(id).scale(static_cast<std::uint8_t>(asset.scale)).putName(asset.name);
+  event.asset(id).scale(static_cast<std::uint8_t>(asset.scale));
+  event.reserved8(former_name.empty() ? 0 : 1)
+      .putName(former_name.empty() ? asset.name : former_name);
   Add(bytes, event);
 }
 
@@ -279,7 +282,7 @@ void EventWriter::SymbolDefinition(const EventAddress& address, const Symbol& sy
       .askMultiplierDownPpm(filters.ask_down_ppm)
       .maxOpenOrders(filters.max_open_orders)
       .priceRangePpm(filters.price_range_ppm);
-  PutLimits(event, filters.limits);
+  PutDefinitionTrailer(event, {filters.limits, symbol.delist_ns});
   Add(bytes, event);
 }
 

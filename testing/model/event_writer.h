@@ -187,7 +187,7 @@ class EventWriter {
   void CancelAllReport(const EventAddress& address, std::uint64_t count);
   void Replayed(const EventAddress& address, const RememberedRequest& request);
   void AssetDefinition(const EventAddress& address, std::uint32_t id, const Asset& asset,
-                       bool image);
+                       bool image, const std::string& former_name = {});
   void SymbolDefinition(const EventAddress& address, const Symbol& symbol, bool image);
   void AccountDefinition(const EventAddress& address, std::uint64_t id, AccountStatus status);
   void FeeTierDefinition(const EventAddress& address, std::uint32_t asset, int number,

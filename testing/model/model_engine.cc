@@ -107,6 +107,8 @@ void ReadSymbolAndClientId(std::span<const std::byte> command, std::uint32_t rul
       return ReadSymbol<sbe::SetSymbolStatus>(command, context);
     case sbe::SetSymbolRules::SBE_TEMPLATE_ID:
       return ReadSymbol<sbe::SetSymbolRules>(command, context);
+    case sbe::DelistSymbol::SBE_TEMPLATE_ID:
+      return ReadSymbol<sbe::DelistSymbol>(command, context);
     case sbe::SetContract::SBE_TEMPLATE_ID:
       return ReadSymbol<sbe::SetContract>(command, context);
     case sbe::PostPrice::SBE_TEMPLATE_ID:
@@ -173,6 +175,8 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   if (FamilyOf(id) == CommandFamily::kMigration ||  // the model does not implement §12
       id == sbe::CommitRecords::SBE_TEMPLATE_ID ||  // nor the records
       id == sbe::TimelineStep::SBE_TEMPLATE_ID ||   // nor timelines
+      (rules_ < 9 &&
+       (id == sbe::RenameAsset::SBE_TEMPLATE_ID || id == sbe::DelistSymbol::SBE_TEMPLATE_ID)) ||
       (rules_ < 8 && FamilyOf(id) == CommandFamily::kCustody) ||
       (rules_ < 8 && id == sbe::SessionStep::SBE_TEMPLATE_ID) ||
       (rules_ < 6 && FamilyOf(id) == CommandFamily::kContract) ||
@@ -285,6 +289,10 @@ void ModelEngine::Dispatch(std::span<const std::byte> command) {
       return SetSymbolStatus(command);
     case sbe::SetSymbolRules::SBE_TEMPLATE_ID:
       return SetSymbolRules(command);
+    case sbe::RenameAsset::SBE_TEMPLATE_ID:
+      return RenameAsset(command);
+    case sbe::DelistSymbol::SBE_TEMPLATE_ID:
+      return DelistSymbol(command);
     case sbe::CreateAccount::SBE_TEMPLATE_ID:
       return CreateAccount(command);
     case sbe::SetAccountStatus::SBE_TEMPLATE_ID:

@@ -333,6 +333,7 @@ class ModelEngine {
   // ---- admin_commands.cc: §7 ----
   Account& AddAccount(std::uint64_t id);
   void CreateAsset(std::span<const std::byte> command);
+  void RenameAsset(std::span<const std::byte> command);
   void CreateSymbol(std::span<const std::byte> command);
   void SetSymbolStatus(std::span<const std::byte> command);
   void SetSymbolRules(std::span<const std::byte> command);
@@ -342,6 +343,19 @@ class ModelEngine {
   void Withdraw(std::span<const std::byte> command);
   void SetPoolSizes(std::span<const std::byte> command);
   void ActivateRules(std::span<const std::byte> command);
+
+  // ---- delistings.cc: §7 ----
+  void DelistSymbol(std::span<const std::byte> command);
+  [[nodiscard]] bool IsDelisted(const Symbol& symbol) const {
+    return symbol.delist_ns != 0 && symbol.delist_ns <= now_ns_;
+  }
+  // §6.
+  [[nodiscard]] bool AcceptsCancels(const Symbol& symbol) const {
+    return symbol.status != sbe::TradingStatus::CLOSED || (rules_ >= 9 && !symbol.is_contract);
+  }
+  void CloseDelisted(Symbol& symbol);
+  void BeginDelistings();
+  void CancelDelistedOrders(Symbol& symbol);
 
   // ---- registered_accounts.cc ----
   [[nodiscard]] bool LacksRow(std::uint64_t account, bool is_registered) const;
@@ -419,6 +433,7 @@ class ModelEngine {
   std::map<std::uint64_t, std::uint64_t> owners_;  // by sub-account
   // Auctions whose trades go on, by symbol, each with the status that follows.
   std::map<std::uint32_t, std::pair<Clearing, TradingStatus>> uncrossing_;
+  std::set<std::uint32_t> delisting_;  // symbols whose orders are being cancelled
   Futures futures_;
   CustodyState custody_;
   SessionState sessions_;

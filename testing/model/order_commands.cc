@@ -105,7 +105,9 @@ Reason ModelEngine::CheckAccountAndSymbol(bool allow_disabled) {
   if (symbol == nullptr) {
     return UNKNOWN_SYMBOL;
   }
-  return symbol->status == sbe::TradingStatus::CLOSED ? MARKET_CLOSED : kPass;
+  const bool is_open =
+      allow_disabled ? AcceptsCancels(*symbol) : symbol->status != sbe::TradingStatus::CLOSED;
+  return is_open ? kPass : MARKET_CLOSED;
 }
 
 void ModelEngine::CancelResting(Symbol& symbol, std::uint64_t order_id, EndReason reason,
@@ -170,7 +172,7 @@ void ModelEngine::CancelAll(std::span<const std::byte> command) {
       return Reject(UNKNOWN_ACCOUNT);
     }
     for (auto& [id, symbol] : symbols_) {
-      if (symbol.status != sbe::TradingStatus::CLOSED) {
+      if (AcceptsCancels(symbol)) {
         chosen.push_back(&symbol);
       }
     }
@@ -260,7 +262,7 @@ void ModelEngine::EndCountdowns() {
 std::int64_t ModelEngine::CancelOnDisconnect(std::uint64_t account, std::uint32_t contract) {
   std::vector<Symbol*> open;
   for (auto& [id, symbol] : symbols_) {
-    if (symbol.status != sbe::TradingStatus::CLOSED && (contract == 0 || contract == id)) {
+    if (AcceptsCancels(symbol) && (contract == 0 || contract == id)) {
       open.push_back(&symbol);
     }
   }

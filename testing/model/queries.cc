@@ -116,6 +116,10 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     }
   } else if (reason == kPass && kind == kReference) {
     for (const auto& [id, asset] : assets_) {
+      for (const std::string& name : asset.former_names) {
+        events_.AssetDefinition(AddressOf(context_.account, 0), id, asset, false, name);
+        ++rows;
+      }
       events_.AssetDefinition(AddressOf(context_.account, 0), id, asset, false);
       ++rows;
     }
@@ -172,6 +176,9 @@ std::vector<Message> ModelEngine::Image() {
     events_.RulesActivated(AddressOf(0, 0), rules_, true);
   }
   for (const auto& [id, asset] : assets_) {
+    for (const std::string& name : asset.former_names) {
+      events_.AssetDefinition(AddressOf(0, 0), id, asset, true, name);
+    }
     events_.AssetDefinition(AddressOf(0, 0), id, asset, true);
   }
   for (const auto& [id, symbol] : symbols_) {

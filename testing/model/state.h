@@ -1,6 +1,7 @@
 // The state of docs/matching.md §1 in simple containers.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <list>
 #include <map>
@@ -39,6 +40,11 @@ struct Asset {
   int scale = 0;
   Wide fee_account = 0;
   Wide deposits_less_withdrawals = 0;
+  std::vector<std::string> former_names{};  // oldest first
+
+  [[nodiscard]] bool IsKnownAs(const std::string& other) const {
+    return name == other || std::ranges::count(former_names, other) != 0;
+  }
 };
 
 struct Filters {
@@ -234,6 +240,7 @@ struct Symbol {
   std::int64_t ends_ns = 0;  // end of the call phase; 0: no auction to clear
   bool is_extended = false;
   std::int64_t reference = 0;
+  std::int64_t delist_ns = 0;  // §7; 0: no delisting
 
   [[nodiscard]] bool IsOpenForOrders() const {
     return status == sbe::TradingStatus::TRADING || status == sbe::TradingStatus::POST_ONLY ||

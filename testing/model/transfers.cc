@@ -95,8 +95,9 @@ void ModelEngine::TransferOut(std::span<const std::byte> command) {
 Reason ModelEngine::WhyNotCredited(const sbe::TransferIn& codec) const {
   const auto asset = assets_.find(codec.asset());
   std::string name(codec.assetName(), 16);
+  name.erase(name.find_last_not_of('\0') + 1);
   if (asset == assets_.end() || asset->second.scale != codec.assetScale() ||
-      name != asset->second.name + std::string(16 - asset->second.name.size(), '\0')) {
+      !asset->second.IsKnownAs(name)) {
     return UNKNOWN_ASSET;
   }
   const auto account = accounts_.find(codec.targetAccount());

@@ -435,9 +435,15 @@ void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) 
   activations_left_ = kMaxPerEntry;
   activation_reports_ = 0;
   BeginOwnWork();
+  if (before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {
+    BeginDelistings();
+  }
   DurableSessions(*this).BeginEntry(writer, before_ns);
   Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
+  if (!delisting_.empty()) {
+    CancelDelistedOrders(symbols_.at(*delisting_.begin()));
+  }
   ContinueAuction();
   events_.SetUnsolicited(false);
   if (rules_ >= 5 && before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {

@@ -275,7 +275,11 @@ Pairs Allowed() {
   table[TemplateKey<sbe::CreateAsset>()] = {INVALID_DEFINITION, ALREADY_EXISTS, EXCHANGE_FULL};
   table[TemplateKey<sbe::CreateSymbol>()] = {INVALID_DEFINITION, ALREADY_EXISTS, UNKNOWN_ASSET,
                                              EXCHANGE_FULL};
-  table[TemplateKey<sbe::SetSymbolStatus>()] = {UNKNOWN_SYMBOL, INVALID_DEFINITION};
+  table[TemplateKey<sbe::SetSymbolStatus>()] = {UNKNOWN_SYMBOL, INVALID_DEFINITION, MARKET_CLOSED};
+  table[TemplateKey<sbe::RenameAsset>()] = {UNKNOWN_ASSET, INVALID_DEFINITION, ALREADY_EXISTS,
+                                            EXCHANGE_FULL, UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::DelistSymbol>()] = {UNKNOWN_SYMBOL, INVALID_DEFINITION, MARKET_CLOSED,
+                                             UNKNOWN_COMMAND};
   table[TemplateKey<sbe::SetSymbolRules>()] = {UNKNOWN_SYMBOL, INVALID_DEFINITION};
   table[TemplateKey<sbe::CreateAccount>()] = {INVALID_DEFINITION, ALREADY_EXISTS, EXCHANGE_FULL};
   table[TemplateKey<sbe::SetAccountStatus>()] = {UNKNOWN_ACCOUNT, INVALID_DEFINITION,

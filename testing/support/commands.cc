@@ -307,6 +307,20 @@ Command Bytes(const ChangeHolding& command) {
   return Finish(buffer, codec);
 }
 
+Command Bytes(const RenameAsset& command) {
+  Buffer buffer{};
+  auto codec = Begin<sbe::RenameAsset>(buffer, 0, command.origin);
+  codec.asset(command.asset).putName(command.name);
+  return Finish(buffer, codec);
+}
+
+Command Bytes(const DelistSymbol& command) {
+  Buffer buffer{};
+  auto codec = Begin<sbe::DelistSymbol>(buffer, 0, command.origin);
+  codec.symbol(command.symbol).delistNs(command.delist_ns).relists(command.relists);
+  return Finish(buffer, codec);
+}
+
 Command Bytes(const DelistContract& command) {
   Buffer buffer{};
   auto codec = Begin<sbe::DelistContract>(buffer, 0, command.origin);

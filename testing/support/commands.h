@@ -248,6 +248,19 @@ struct ChangeHolding {
   Origin origin{};
 };
 
+struct RenameAsset {
+  std::uint32_t asset = 1;
+  std::string name;
+  Origin origin{};
+};
+
+struct DelistSymbol {
+  std::uint32_t symbol = 1;
+  std::int64_t delist_ns = 0;
+  std::uint8_t relists = 0;
+  Origin origin{};
+};
+
 struct DelistContract {
   std::uint32_t symbol = 1;
   Origin origin{};
@@ -360,6 +373,8 @@ struct Query {
 [[nodiscard]] Command Bytes(const SetContract& command);
 [[nodiscard]] Command Bytes(const PostPrice& command);
 [[nodiscard]] Command Bytes(const ChangeHolding& command);
+[[nodiscard]] Command Bytes(const RenameAsset& command);
+[[nodiscard]] Command Bytes(const DelistSymbol& command);
 [[nodiscard]] Command Bytes(const DelistContract& command);
 [[nodiscard]] Command Bytes(const CreateAccount& command);
 [[nodiscard]] Command Bytes(const SetAccountStatus& command);

@@ -93,6 +93,12 @@ class Cluster {
     ASSERT_TRUE(audit.ok()) << audit.message();
   }
 
+  // A position counts as a microsecond.
+  void PassSecond() {
+    log_position_ += 1'000'000;
+    Send<sbe::Tick>([](auto&) {});
+  }
+
   void OpenMarket() {
     Send<sbe::CreateSymbol>([&](auto& c) {
       char name[16] = "A1A2";

@@ -58,7 +58,7 @@ namespace {
 
 // The variable-length fields of each event must fit into the space that Begin claims, which is
 // counted in client order ids.
-static_assert(sizeof(SymbolLimits) <= limits::kMaxClientOrderIdBytes);
+static_assert(sizeof(DefinitionTrailer) <= limits::kMaxClientOrderIdBytes);
 static_assert(kMaxClusterNameBytes <= limits::kMaxClientOrderIdBytes);
 
 // Appends a varString. Most are empty, which takes one byte.

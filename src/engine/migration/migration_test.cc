@@ -121,6 +121,61 @@ TEST_F(MigrationTest, AFreezeDuringAMigrationCancelsTheOrdersOnEitherSide) {
   EXPECT_EQ(cancelled(b_), 2U);
 }
 
+void ActivateListingChanges(Cluster& cluster) {
+  cluster.Send<sbe::ActivateRules>(
+      [](auto& c) { c.rules(kRulesOfListingChanges).knownByAll(kRulesOfListingChanges); });
+}
+
+TEST_F(MigrationTest, AFrozenSymbolAcceptsNoCancelAndNoDelisting) {
+  ActivateListingChanges(a_);
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
+  a_.Send<sbe::CancelAll>([](auto& c) { c.header().account(1); });
+  EXPECT_FALSE(a_.sink().First<sbe::ExecutionReport>());
+  a_.Send<sbe::DelistSymbol>([](auto& c) { c.symbol(kSymbol); });
+  EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
+}
+
+TEST_F(MigrationTest, ADelistingThatFallsIntoAMigrationHappensOnTheTarget) {
+  ActivateListingChanges(a_);
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Send<sbe::DelistSymbol>([](auto& c) { c.symbol(kSymbol).delistNs(kNsPerSecond); });
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 1);
+  EXPECT_EQ(b_.Import(1, a_.Read(QueryKind::kSymbolParts).front()).reason,
+            Reason::INVALID_DEFINITION);  // its rules would drop the delisting
+  ActivateListingChanges(b_);
+  Copy(a_, b_, 1);
+  for (Cluster* const cluster : {&a_, &b_}) {
+    cluster->PassSecond();
+    EXPECT_FALSE(cluster->sink().First<sbe::ExecutionReport>());
+  }
+  ASSERT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 1, frozen).role, Role::OPEN);
+  b_.AddTrader(3);
+  b_.Order(3, {1, 2}, sbe::Side::BUY, 100, 10);
+  EXPECT_EQ(b_.Rejected(), Reason::MARKET_CLOSED);
+  b_.PassSecond();
+  const auto cancel = b_.sink().First<sbe::ExecutionReport>();
+  ASSERT_TRUE(cancel);
+  EXPECT_EQ(cancel->endReason(), sbe::EndReason::DELISTED);
+}
+
+TEST_F(MigrationTest, ASymbolFreezesOnlyAfterItsDelistingHasCancelledAllOrders) {
+  EngineLimits limits = EngineLimits::ForTests();
+  limits.cancels_in_entry = 1;
+  Cluster slow(limits);
+  ActivateListingChanges(slow);
+  slow.OpenMarket();
+  slow.AddTrader(1);
+  for (std::uint64_t i = 1; i <= 3; ++i) {
+    slow.Order(1, {1, i}, sbe::Side::SELL, 100, 10);
+  }
+  slow.Send<sbe::DelistSymbol>([](auto& c) { c.symbol(kSymbol); });
+  EXPECT_EQ(slow.Migrate(Step::EXPORT_SYMBOL, 1).role, Role::LEAVING);
+  const Report frozen = slow.Migrate(Step::EXPORT_SYMBOL, 1);
+  EXPECT_EQ(frozen.role, Role::FROZEN);
+  EXPECT_EQ(frozen.parts, 2U);  // the definition and the filters
+}
+
 TEST_F(MigrationTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);  // a sequenced request
