@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "routing/partition_map.h"
 
@@ -20,6 +21,7 @@ struct LiveState {
   PartitionMap map;               // empty without a Coordinator
   // By name, on the home cluster.
   std::map<std::string, LiveAsset> assets;
+  std::vector<std::string> former_assets;  // the names that renamed assets keep
   std::map<std::string, std::int64_t> symbol_ids;
   std::set<std::string> contracts;  // such as BTCUSDT.P, on any cluster
 };

@@ -109,7 +109,7 @@ std::vector<AdminWords> MarketCommands(const Layout& layout, const Layout& appli
   for (const PlannedMarket& market : layout.markets) {
     const std::string symbol = market.Symbol();
     for (const std::string& name : {market.terms.base, market.terms.quote}) {
-      if (!assets.contains(name)) {
+      if (!assets.contains(name) && std::ranges::count(live.former_assets, name) == 0) {
         assets[name] = {.id = ++last_asset, .scale = kNewAssetScale};
         commands.push_back(CreateAssetWords(name, assets[name]));
       }

@@ -15,6 +15,14 @@
 namespace lockstep {
 namespace {
 
+// A renaming may not have reached every cluster.
+std::string_view AssetNameOn(const ClusterFacts& cluster, std::uint32_t asset) {
+  const auto found = std::ranges::find_if(cluster.rows, [&](const TimelineFact& fact) {
+    return fact.kind == sbe::TimelineRowKind::ASSET && fact.asset == asset;
+  });
+  return found == cluster.rows.end() ? std::string_view() : found->name.view();
+}
+
 Result<std::string> FindManualDebit(const ClusterCall& call, const std::string& cluster,
                                     const RestParameters& statement, std::string_view asset) {
   constexpr int kMaxPages = 200;
@@ -51,12 +59,9 @@ Result<std::string> FindManualDebit(const ClusterCall& call, const std::string& 
 
 Result<std::string> FindDoubleDebit(const ClusterCall& call, std::span<const ClusterFacts> clusters,
                                     const ClusterFacts& custodian, const TimelineRequest& payout) {
-  std::string_view asset;
   for (const TimelineFact& fact : custodian.rows) {
-    if (fact.kind == sbe::TimelineRowKind::ASSET && fact.asset == payout.asset) {
-      asset = fact.name.view();
-    } else if (fact.kind == sbe::TimelineRowKind::WITHDRAWAL && fact.number == payout.number &&
-               fact.state == sbe::PaymentState::CLAIMED && fact.detail != kParkingClaimant) {
+    if (fact.kind == sbe::TimelineRowKind::WITHDRAWAL && fact.number == payout.number &&
+        fact.state == sbe::PaymentState::CLAIMED && fact.detail != kParkingClaimant) {
       return "a connector has claimed it with another account, asset or amount";
     }
   }
@@ -69,7 +74,8 @@ Result<std::string> FindDoubleDebit(const ClusterCall& call, std::span<const Clu
     statement.Add("startTime", since_ms);
   }
   for (const ClusterFacts& cluster : clusters) {
-    if (auto debit = FindManualDebit(call, cluster.name, statement, asset);
+    if (auto debit =
+            FindManualDebit(call, cluster.name, statement, AssetNameOn(cluster, payout.asset));
         !debit || !debit->empty()) {
       return debit;
     }

@@ -40,9 +40,13 @@ Result<CustodyBalances> ReadCustodyFile(std::span<const ConsolidatedAsset> asset
                                         const std::string& path) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lines, LineReader::Open(path));
   std::vector<std::string> names;
-  for (const ConsolidatedAsset& asset : assets) {
-    std::string& name = names.emplace_back(asset.owed.asset);
-    std::ranges::transform(name, name.begin(), [](char c) { return LowerCase(c); });
+  std::vector<std::size_t> asset_of_name;
+  for (std::size_t index = 0; index < assets.size(); ++index) {
+    for (std::string name : assets[index].names) {
+      std::ranges::transform(name, name.begin(), [](char c) { return LowerCase(c); });
+      names.push_back(name);
+      asset_of_name.push_back(index);
+    }
   }
   const std::vector<std::string_view> words(names.begin(), names.end());
   const std::array columns = {TableColumn{.name = "asset", .words = words},
@@ -57,8 +61,9 @@ Result<CustodyBalances> ReadCustodyFile(std::span<const ConsolidatedAsset> asset
     if (!more) {
       return balances;
     }
-    std::size_t index = 0;
-    LOCKSTEP_RETURN_IF_ERROR(table.ReadWord(0, index));
+    std::size_t word = 0;
+    LOCKSTEP_RETURN_IF_ERROR(table.ReadWord(0, word));
+    const std::size_t index = asset_of_name[word];
     if (balances[index]) {
       return std::unexpected(lines->LineError(assets[index].owed.asset +
                                               " is listed twice; give one total for each asset"));

@@ -2,11 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <expected>
 #include <filesystem>
+#include <iterator>
 #include <memory>
 #include <span>
 #include <string>
@@ -147,6 +149,7 @@ ClusterSheet PastState::ReadSheet(const std::string& cluster) {
   const ReferenceData reference = ReadReference();
   for (const auto& [id, asset] : reference.assets()) {
     sheet.assets.push_back(asset);
+    std::ranges::copy(reference.FormerNames(id), std::back_inserter(sheet.former_names[id]));
   }
   for (const auto& [id, symbol] : reference.symbols()) {
     sheet.symbols.push_back(id.value());

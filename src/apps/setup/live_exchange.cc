@@ -207,6 +207,7 @@ Status LiveExchange::ReadHome(const std::string& leader, LiveState& live) const 
   LOCKSTEP_RETURN_IF_ERROR(read("/admin/v1/assets", [&](JsonReader& row) {
     live.assets[std::string(row.Text("asset"))] = {.id = row.Number("assetId"),
                                                    .scale = row.Number("scale")};
+    row.Take("formerNames", live.former_assets);
   }));
   return read("/admin/v1/symbols", [&](JsonReader& row) {
     live.symbol_ids[std::string(row.Text("symbol"))] = row.Number("symbolId");

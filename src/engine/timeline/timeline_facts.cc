@@ -118,22 +118,36 @@ TimelineFact WithdrawalFact(const Payment& withdrawal) {
           .asset = withdrawal.asset};
 }
 
+// The first round over the assets has their current names, and each later round a former name.
+bool FindAssetFact(const EngineState& state, std::uint64_t& index, TimelineFact& fact) {
+  const std::uint64_t count = state.assets.count();
+  for (; index < count * (1 + kMaxFormerNames); ++index) {
+    const auto slot = static_cast<std::uint32_t>(index % count + 1);
+    const std::uint64_t round = index / count;
+    Asset asset = state.assets[slot];
+    if (round > state.assets.FormerNames(slot).size()) {
+      continue;
+    }
+    if (round != 0) {
+      std::ranges::copy(state.assets.FormerNames(slot)[round - 1], asset.name);
+    }
+    fact = {.state = round == 0 ? std::uint8_t{0} : std::uint8_t{1},
+            .detail = asset.scale,
+            .amount = round == 0 ? state.ledger.Totals(slot).net_deposits : 0,
+            .asset = asset.id,
+            .name = Unpadded(asset.name)};
+    return true;
+  }
+  return false;
+}
+
 bool FindFact(const EngineState& state, FactKind::Value kind, std::uint64_t& index,
               TimelineFact& fact) {
   switch (kind) {
     case FactKind::PAIR:
       return FindPairFact(state.transfers, index, fact);
     case FactKind::ASSET:
-      if (index < state.assets.count()) {
-        const std::uint32_t slot = static_cast<std::uint32_t>(index) + 1;
-        const Asset& asset = state.assets[slot];
-        fact = {.detail = asset.scale,
-                .amount = state.ledger.Totals(slot).net_deposits,
-                .asset = asset.id,
-                .name = Unpadded(asset.name)};
-        return true;
-      }
-      return false;
+      return FindAssetFact(state, index, fact);
     case FactKind::SYMBOL:
       return FindSymbolFact(state, index, fact);
     case FactKind::OPEN:

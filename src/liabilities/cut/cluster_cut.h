@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -24,6 +25,7 @@ struct ClusterSheet {
   BalanceSheet sheet{};
   std::vector<AssetInfo> assets{};
   std::vector<std::uint32_t> symbols{};  // ids
+  std::map<AssetId, std::vector<std::string>> former_names{};
 };
 
 using ClusterCut = std::span<const ClusterSheet>;

@@ -100,6 +100,19 @@ TEST_F(ClusterCutTest, OnlyAClaimedWithdrawalMayAlreadyBePaid) {
   EXPECT_EQ(asset.CustodyDifference(101), 1);
 }
 
+TEST_F(ClusterCutTest, AddsUpAnAssetThatOnlyOneClusterHasRenamed) {
+  cut_[0].sheet.lines = {{7, 5, 0, 1, Book::SPOT}};
+  cut_[1].sheet.lines = {{7, 6, 0, 1, Book::SPOT}};
+  cut_[1].assets[0].name = "EURO";
+  cut_[1].former_names = {{AssetId(1), {"EUR"}}};
+  for (int order = 0; order < 2; ++order, std::swap(cut_[0], cut_[1])) {
+    const auto assets = Consolidate(cut_);
+    ASSERT_EQ(assets->size(), 1U);
+    EXPECT_EQ(assets->front().owed.asset, "EURO");
+    EXPECT_EQ(assets->front().owed.accounts, (std::vector<Liability>{{7, 11}}));
+  }
+}
+
 TEST_F(ClusterCutTest, RejectsOtherScalesAndOverflow) {
   cut_[1].assets[0].scale = 3;
   EXPECT_FALSE(Consolidate(cut_).has_value());

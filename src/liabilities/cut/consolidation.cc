@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <string>
 #include <utility>
@@ -36,8 +37,9 @@ class Consolidator {
   Status AddCluster(ClusterCut cut, const ClusterSheet& cluster) {
     std::map<std::uint32_t, ConsolidatedAsset*> by_id;
     for (const AssetInfo& info : cluster.assets) {
-      const ConsolidatedAsset empty{.owed = {.asset = info.name, .scale = info.scale}};
-      ConsolidatedAsset& asset = assets_.try_emplace(info.name, empty).first->second;
+      const auto former = cluster.former_names.find(info.id);
+      ConsolidatedAsset& asset = Match(
+          info, former == cluster.former_names.end() ? std::vector<std::string>() : former->second);
       if (asset.owed.scale != info.scale) {
         return {StatusCode::kInvalidArgument,
                 info.name + " has another scale on cluster " + cluster.name};
@@ -69,14 +71,35 @@ class Consolidator {
 
   std::vector<ConsolidatedAsset> Finish() {
     std::vector<ConsolidatedAsset> assets;
-    for (auto& [name, asset] : assets_) {
+    for (ConsolidatedAsset& asset : assets_) {
       MergeAccounts(asset.owed.accounts);
       assets.push_back(std::move(asset));
     }
+    std::ranges::sort(assets, {}, [](const auto& asset) { return asset.owed.asset; });
     return assets;
   }
 
  private:
+  // Returns the asset that shares a name with this one, or else a new one.
+  ConsolidatedAsset& Match(const AssetInfo& info, std::vector<std::string> names) {
+    names.insert(names.begin(), info.name);
+    const auto known =
+        std::ranges::find_if(names, [&](const auto& name) { return by_name_.contains(name); });
+    ConsolidatedAsset& asset =
+        known != names.end()
+            ? *by_name_.at(*known)
+            : assets_.emplace_back(ConsolidatedAsset{.owed = {.asset = {}, .scale = info.scale}});
+    if (!asset.names.contains(info.name)) {
+      asset.owed.asset = info.name;  // this cluster is ahead of the others
+    }
+    for (const std::string& name : names) {
+      if (by_name_.emplace(name, &asset).second) {
+        asset.names.insert(name);
+      }
+    }
+    return asset;
+  }
+
   void Add(std::int64_t& total, std::int64_t amount) {
     has_overflowed_ = __builtin_add_overflow(total, amount, &total) || has_overflowed_;
   }
@@ -110,7 +133,8 @@ class Consolidator {
     }
   }
 
-  std::map<std::string, ConsolidatedAsset> assets_;
+  std::deque<ConsolidatedAsset> assets_;
+  std::map<std::string, ConsolidatedAsset*> by_name_;
   bool has_overflowed_ = false;
 };
 

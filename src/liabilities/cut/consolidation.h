@@ -1,10 +1,13 @@
 // Adds up a consistent cut: what each account is owed, and what the custody should hold.
 //
-// Units: each asset's smallest unit. Assets of different clusters are matched by name.
+// Units: each asset's smallest unit. Assets of different clusters are matched by a current or
+// former name, because a renaming reaches the clusters one by one.
 // Threads: any.
 #pragma once
 
 #include <cstdint>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "base/status.h"
@@ -15,11 +18,12 @@ namespace lockstep {
 
 struct ConsolidatedAsset {
   AssetLiabilities owed{};
-  std::int64_t spot = 0;         // free and locked
-  std::int64_t futures = 0;      // each account's equity on each cluster, if above 0
-  std::int64_t withdrawals = 0;  // open ones, with their fees
-  std::int64_t in_transit = 0;   // transfers that no cluster has credited
-  std::int64_t liabilities = 0;  // the four above, and the total of `owed`
+  std::set<std::string> names{};  // the current one and the former ones
+  std::int64_t spot = 0;          // free and locked
+  std::int64_t futures = 0;       // each account's equity on each cluster, if above 0
+  std::int64_t withdrawals = 0;   // open ones, with their fees
+  std::int64_t in_transit = 0;    // transfers that no cluster has credited
+  std::int64_t liabilities = 0;   // the four above, and the total of `owed`
   std::int64_t fees = 0;
   std::int64_t insurance = 0;     // the funds' equity
   std::int64_t net_deposits = 0;  // deposits less confirmed withdrawals

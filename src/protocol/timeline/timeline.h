@@ -152,7 +152,8 @@ inline std::span<std::byte> EncodeTimelineStep(const TimelineRequest& step,
 
 // One thing that a cluster knows. By kind:
 //   PAIR        peer, name; state 1: sent, 0: received; the last number; detail: the settled number
-//   ASSET       asset, name; detail: its scale; amount: the net deposits
+//   ASSET       asset, name; detail: its scale; amount: the net deposits. After all assets come
+//               their former names, each as a row with state 1 and amount 0
 //   SYMBOL      symbol, name; state: a SymbolRole; the last migration's peer, number and (detail) parts
 //   OPEN        a transfer under way: peer, number, account, asset, amount
 //   REFUSED     the same for a transfer that this cluster has refused
