@@ -51,6 +51,9 @@ export class SpotBalances {
       this.readSoon();
       return;
     }
+    if (changes.some(({ a }) => !this.byAsset.has(a))) {
+      this.readSoon(); // a renamed asset must not stay under its old name too
+    }
     for (const { a, f, l } of changes) {
       this.byAsset.set(a, { free: parse(f), locked: parse(l) });
     }

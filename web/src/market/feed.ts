@@ -47,6 +47,9 @@ export interface Auction {
 
 export interface MarketStatus {
   tradingStatus: "TRADING" | "POST_ONLY" | "CANCEL_ONLY" | "HALT" | "AUCTION" | "CLOSED";
+  /** Only a spot market with a delisting has this field and the next. */
+  delistTime?: number;
+  delisted?: boolean;
   /** Only contracts have this field and the next. */
   indexStale?: boolean;
   reduceOnly?: boolean;

@@ -173,7 +173,10 @@ class Market {
       this.loadInstruments(wantsContract),
       this.loadInstruments(!wantsContract).catch(() => undefined),
     ]);
-    const instrument = this.instruments.find((item) => item.name === wanted) ?? this.instruments[0];
+    const instrument =
+      this.instruments.find((item) => item.name === wanted) ??
+      this.instruments.find((item) => item.status !== "BREAK") ??
+      this.instruments[0];
     if (!instrument) {
       throw new Error("the node has no market yet");
     }

@@ -10,6 +10,8 @@ export const noticeTitle = defineTexts({
   auction: ["Auction", "集合竞价"],
   cancelOnly: ["Cancel only", "仅可撤单"],
   closed: ["Market closed", "市场已关闭"],
+  delisted: ["Delisted", "已下架"],
+  delisting: ["Delisting soon", "即将下架"],
   halt: ["Trading halted", "暂停交易"],
   postOnly: ["Post only", "只做挂单"],
   reduceOnly: ["Reduce only", "只减仓"],
@@ -24,6 +26,11 @@ const tNotice = defineTexts({
   ],
   cancelOnly: ["You can cancel open orders, but cannot place new ones.", "可以撤销当前委托，但不能下单。"],
   closed: ["This market accepts no orders.", "此市场不接受委托。"],
+  delisted: [
+    "This market is delisted, and its orders are cancelled. Your funds stay in your wallet.",
+    "该市场已下架，委托均已撤销。您的资产仍在钱包中。",
+  ],
+  delisting: ["Trading ends, and all open orders are cancelled, at", "停止交易并撤销全部委托的时间："],
   halt: ["No orders are accepted or matched until trading resumes.", "恢复交易前，不接受也不撮合委托。"],
   postOnly: ["Only post-only limit orders are accepted.", "目前只接受只做挂单的限价委托。"],
   reduceOnly: ["This contract accepts only orders that reduce a position.", "该合约目前只接受减仓委托。"],
@@ -69,6 +76,9 @@ export function listedRestriction({ status, closesAt }: Instrument): NoticeKind 
 function restriction({ instrument, status }: Feed): NoticeKind | null {
   switch (status?.tradingStatus) {
     case "TRADING": // any other status makes the index stale too
+      if (status.delistTime) {
+        return "delisting";
+      }
       return status.indexStale ? "staleIndex" : status.reduceOnly ? "reduceOnly" : null;
     case "POST_ONLY":
       return "postOnly";
@@ -79,7 +89,7 @@ function restriction({ instrument, status }: Feed): NoticeKind | null {
     case "AUCTION":
       return "auction";
     case "CLOSED":
-      return "closed";
+      return status.delisted ? "delisted" : "closed";
     default:
       return listedRestriction(instrument);
   }
@@ -96,12 +106,15 @@ export function marketNotice(): Notice | null {
     kind,
     title: noticeTitle(kind),
     text: tNotice(kind) + details(kind, feed),
-    blocksOrders: ["cancelOnly", "closed", "halt", "settling"].includes(kind),
+    blocksOrders: ["cancelOnly", "closed", "delisted", "halt", "settling"].includes(kind),
     onlyReducing: kind === "reduceOnly" || kind === "staleIndex",
   };
 }
 
-function details(kind: NoticeKind, { instrument, auction }: Feed): string {
+function details(kind: NoticeKind, { instrument, auction, status }: Feed): string {
+  if (kind === "delisting" && status?.delistTime) {
+    return ` ${formatDateTime(status.delistTime)} UTC`;
+  }
   if (kind === "auction" && auction?.amount) {
     const amount = formatFixed(auction.amount, instrument.amountDecimals);
     const price = formatFixed(auction.price, instrument.priceDecimals);

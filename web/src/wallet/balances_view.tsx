@@ -21,7 +21,7 @@ export function BalancesView({ funds: { spot, futures } }: { funds: Funds }) {
   const prices = useResource("prices", readPrices, SLOW_POLL_MS);
   const unit = mainQuote(market.instruments);
   const pairs = market.instruments
-    .filter(({ isContract }) => !isContract)
+    .filter(({ isContract, status }) => !isContract && status !== "BREAK") // a closed market's price is history
     .map(({ symbol, base, quote }) => ({ base, quote, price: prices.value?.get(symbol) ?? 0n }));
   const spotRows = [...(spot.value?.balances ?? [])]
     .map(([asset, { free, locked }]) => ({

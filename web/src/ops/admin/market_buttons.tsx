@@ -7,6 +7,8 @@ export interface Market {
   symbol: string;
   symbolId: number;
   status: "TRADING" | "POST_ONLY" | "CANCEL_ONLY" | "HALT" | "CLOSED" | "AUCTION";
+  /** When a spot market was or will be delisted. */
+  delistTime?: number;
   priceScale: number;
   quantityScale: number;
   tickSize: string;
@@ -15,6 +17,9 @@ export interface Market {
   makerFee: string;
   takerFee: string;
 }
+
+export const isDelisted = ({ status, delistTime }: Market): boolean =>
+  status === "CLOSED" && delistTime !== undefined && delistTime <= Date.now();
 
 interface Props {
   api: string;
@@ -38,14 +43,16 @@ export function AllMarketsButtons({ api, onAction, markets }: Props & { markets:
   );
 }
 
-export function MarketButtons({ api, onAction, market: { symbol, status } }: Props & { market: Market }) {
+export function MarketButtons({ api, onAction, market }: Props & { market: Market }) {
+  const { symbol, status } = market;
   const button = (text: string, to: "TRADING" | "CANCEL_ONLY" | "HALT") => (
     <button type="button" class="small" onClick={() => onAction(actions.market(api, symbol, to))}>
       {text}
     </button>
   );
   return (
-    operator.may("RISK") && (
+    operator.may("RISK") &&
+    !isDelisted(market) && (
       <>
         {status === "TRADING" ? button(tOps("cancelOnly"), "CANCEL_ONLY") : button(tOps("resume"), "TRADING")}
         {status !== "HALT" && button(tOps("halt"), "HALT")}

@@ -1,9 +1,11 @@
 import { useState } from "preact/hooks";
 import { ONE, parse } from "../../common/decimal.ts";
-import { AllMarketsButtons, type Market, MarketButtons } from "../admin/market_buttons.tsx";
+import { formatDateTime } from "../../common/time.ts";
+import { AllMarketsButtons, isDelisted, type Market, MarketButtons } from "../admin/market_buttons.tsx";
 import { operator } from "../admin/operator.ts";
 import { ClustersState, isComplete, onCluster, useClusterRows } from "../admin/reads.tsx";
 import { tOps } from "../i18n.ts";
+import { DelistingForm, RenamingForm, relist } from "./listing_changes.tsx";
 import { ListingForm } from "./listing_form.tsx";
 import { tView } from "./texts.ts";
 import { amount, clusterColumn, Panel, Table, type ViewProps } from "./view.tsx";
@@ -16,6 +18,8 @@ const increment = (filter: string, scale: number) => amount(parse(filter) || ONE
 export function MarketsView({ venue, onAction }: ViewProps) {
   const { api } = venue;
   const [showsForm, setShowsForm] = useState(false);
+  const [showsRenaming, setShowsRenaming] = useState(false);
+  const [toDelist, setToDelist] = useState("");
   const markets = useClusterRows(venue, "symbols", (cluster) =>
     operator.read<Market[]>(`${api}/symbols`, onCluster(cluster)),
   );
@@ -25,15 +29,38 @@ export function MarketsView({ venue, onAction }: ViewProps) {
     ({ symbol, cluster }) => (owners.get(symbol) ?? cluster) === cluster,
   );
   const mayList = operator.may("ADMIN") && venue.scope !== "oneCluster";
-  const status = ({ symbol, status }: Market) =>
-    venue.scope === "allClusters" && !owners.has(symbol) ? (
+  const status = (row: Market) =>
+    venue.scope === "allClusters" && !owners.has(row.symbol) ? (
       <span class="warn">{tView("notPlaced")}</span>
+    ) : isDelisted(row) ? (
+      <span class="soft">{tView("delisted")}</span>
     ) : (
-      <span class={status === "TRADING" ? "buy" : "warn"}>{tOps(status)}</span>
+      <>
+        <span class={row.status === "TRADING" ? "buy" : "warn"}>{tOps(row.status)}</span>
+        {row.delistTime && (
+          <span class="warn">{` ${tView("delisting")} ${formatDateTime(row.delistTime)} UTC`}</span>
+        )}
+      </>
+    );
+  const delistingButton = (row: Market) =>
+    operator.may("ADMIN") &&
+    !row.symbol.endsWith(".P") && (
+      <button
+        type="button"
+        class="small"
+        onClick={() => (row.delistTime ? onAction(relist(api, row)) : setToDelist(row.symbol))}
+      >
+        {tView(row.delistTime ? "relist" : "delist")}
+      </button>
     );
   const controls = (
     <>
       <AllMarketsButtons api={api} markets={rows ?? []} onAction={onAction} />
+      {mayList && !showsRenaming && (
+        <button type="button" class="small" id="rename-asset" onClick={() => setShowsRenaming(true)}>
+          {tView("renameAsset")}
+        </button>
+      )}
       {mayList && !showsForm && (
         <button type="button" class="main-action" id="list-market" onClick={() => setShowsForm(true)}>
           {tView("listMarket")}
@@ -49,6 +76,18 @@ export function MarketsView({ venue, onAction }: ViewProps) {
           markets={markets.value}
           onAction={onAction}
           onClose={() => setShowsForm(false)}
+        />
+      )}
+      {mayList && showsRenaming && (
+        <RenamingForm venue={venue} onAction={onAction} onClose={() => setShowsRenaming(false)} />
+      )}
+      {toDelist && operator.may("ADMIN") && (
+        <DelistingForm
+          key={toDelist}
+          venue={venue}
+          symbol={toDelist}
+          onAction={onAction}
+          onClose={() => setToDelist("")}
         />
       )}
       <Panel id="all-markets" title={tOps("markets")} controls={controls}>
@@ -67,7 +106,12 @@ export function MarketsView({ venue, onAction }: ViewProps) {
             ["fees", (row) => `${percent(row.makerFee)} / ${percent(row.takerFee)}`, "figure"],
             operator.may("RISK") && [
               "action",
-              (row) => <MarketButtons api={api} market={row} onAction={onAction} />,
+              (row) => (
+                <>
+                  <MarketButtons api={api} market={row} onAction={onAction} />
+                  {delistingButton(row)}
+                </>
+              ),
               "buttons",
             ],
           ]}

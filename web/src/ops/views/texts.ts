@@ -22,6 +22,24 @@ export const tView = defineTexts({
   type: ["Type", "类型"],
   unfinished: ["Actions that are not complete on every cluster", "尚未在所有集群完成的操作"],
 
+  // Delisting and renaming
+  atOnce: ["At once", "立即"],
+  delist: ["Delist", "下架"],
+  delisted: ["Delisted", "已下架"],
+  delistHelp: [
+    "Customers and their bots see the time from now on. Leave it empty to delist at once.",
+    "客户及其程序从现在起即可看到该时间。留空则立即下架。",
+  ],
+  delisting: ["Delisting at", "下架时间"],
+  delistWarning: ["The market closes, and all its orders are cancelled.", "市场将关闭，其全部委托将被撤销。"],
+  newName: ["New name", "新名称"],
+  relist: ["Revoke delisting", "撤销下架"],
+  renameAsset: ["Rename an asset", "重命名币种"],
+  renameWarning: [
+    "Balances and withdrawals show the new name at once, so the custody connector must know it. Symbols keep their names.",
+    "余额和提现将立即显示新名称，托管连接器须已支持该名称。交易对名称不变。",
+  ],
+
   // Markets
   alreadyListed: ["this market is already listed.", "该市场已上线。"],
   baseAsset: ["Base asset", "基础币种"],
