@@ -42,6 +42,27 @@ paths:
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/asset/name:
+    put:
+      summary: Rename an asset. Its former names stay valid in requests, and no other asset can take them
+      parameters:
+        - {name: asset, in: query, required: true, schema: {type: string}}
+        - {name: newName, in: query, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AssetAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol:
     post:
       summary: Create a market
@@ -272,6 +293,30 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SymbolAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/symbol/delisting:
+    put:
+      summary: Close a spot market and cancel all its orders, at once or at an announced time; or revoke that
+      parameters:
+        - {name: symbol, in: query, required: true, schema: {type: string}}
+        - name: delistTime
+          in: query
+          required: true
+          description: A future time in milliseconds, NOW, or NEVER to revoke a delisting
+          schema: {oneOf: [{type: integer, format: int64}, {type: string, enum: [NOW, NEVER]}]}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DelistingAct'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
@@ -1780,6 +1825,7 @@ components:
         asset: {type: string}
         assetId: {type: integer}
         scale: {type: integer}
+        formerNames: {type: array, items: {type: string}, description: Oldest first. Only a renamed asset has them}
     AssetAct:
       type: object
       additionalProperties: false
@@ -1791,6 +1837,19 @@ components:
         asset: {type: string}
         assetId: {type: integer}
         scale: {type: integer}
+        formerNames: {type: array, items: {type: string}, description: Oldest first. Only a renamed asset has them}
+    DelistingAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, symbol, symbolId, status]
+      properties:
+        act: {type: string}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
+        symbol: {type: string}
+        symbolId: {type: integer}
+        status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
+        delistTime: {type: integer, description: When a spot market was or will be delisted}
     Symbol:
       type: object
       additionalProperties: false
@@ -1799,6 +1858,7 @@ components:
         symbol: {type: string}
         symbolId: {type: integer}
         status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
+        delistTime: {type: integer, description: When a spot market was or will be delisted}
         baseAsset: {type: string}
         quoteAsset: {type: string}
         priceScale: {type: integer}
@@ -1834,6 +1894,7 @@ components:
         symbol: {type: string}
         symbolId: {type: integer}
         status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
+        delistTime: {type: integer, description: When a spot market was or will be delisted}
         baseAsset: {type: string}
         quoteAsset: {type: string}
         priceScale: {type: integer}

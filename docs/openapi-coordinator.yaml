@@ -222,6 +222,21 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/asset/name:
+    put:
+      operationId: renameAssetEverywhere
+      summary: Rename an asset on all clusters, including those added later
+      parameters:
+        - {name: asset, in: query, required: true, schema: {type: string}}
+        - {name: newName, in: query, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Queued'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /coordinator/v1/account/status:
     put:
       operationId: setAccountStatusEverywhere

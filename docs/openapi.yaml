@@ -1567,6 +1567,29 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/spot/delist-schedule:
+    get:
+      operationId: delistSchedule
+      tags: [market]
+      summary: The announced delistings, the earliest first. Needs an API key, and ignores a signature.
+      x-weight: 10
+      security: [{ApiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - {name: timestamp, in: query, schema: {type: integer}}
+        - {name: signature, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DelistSchedule'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /sapi/v1/asset/transfer:
     post:
       operationId: transfer
@@ -3316,6 +3339,17 @@ components:
       properties:
         symbol: {type: string}
         tradingStatus: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, AUCTION, CLOSED]}
+        delistTime: {type: integer, description: When the market was or will be delisted. Absent without a delisting.}
+        delisted: {type: boolean, description: Whether that time has come.}
+    DelistSchedule:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [delistTime, symbols]
+        properties:
+          delistTime: {type: integer}
+          symbols: {type: array, items: {type: string}}
     AveragePrice:
       type: object
       additionalProperties: false

@@ -1,8 +1,10 @@
 #include "coordinator/action_delivery.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "client/rest/rest_request.h"
 #include "gateway/admin/actions/admin_error.h"
@@ -70,7 +72,9 @@ std::string FindSameAsset(const std::string& list, const QueuedAction& action) {
   }
   for (const rapidjson::Value& asset : assets.GetArray()) {
     JsonReader reader(asset);
-    if (reader.Text("asset") == action.parameters.at("asset") &&
+    std::vector names = {reader.Text("asset")};
+    reader.Take("formerNames", names);
+    if (std::ranges::count(names, action.parameters.at("asset")) != 0 &&
         std::to_string(reader.Number("assetId")) == action.parameters.at("assetId") &&
         std::to_string(reader.Number("scale")) == action.parameters.at("scale")) {
       return SerializeJson(asset);

@@ -166,7 +166,8 @@ Result<bool> Awaits(RecordStore& store, const QueuePlace& place, const QueuedAct
   if (action.Mark() != 0 && action.Mark() <= place.progress.mark) {
     return false;
   }
-  if (action.endpoint->id == AdminEndpointId::kCreateAsset) {
+  if (action.endpoint->id == AdminEndpointId::kCreateAsset ||
+      action.endpoint->id == AdminEndpointId::kRenameAsset) {
     // A definition that was only refused would conflict with the other clusters' assets.
     return action.HasOutcome(DeliveryState::kDone) || !action.HasOutcome(DeliveryState::kRefused);
   }

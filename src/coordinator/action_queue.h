@@ -8,7 +8,8 @@
 //   action-status/markets    the same for the status of all markets
 //
 // A cluster that joins starts at the first action. Of those before its time, it receives only the
-// assets and the freezes that are still in force. A cluster that leaves the map loses its place.
+// assets, their renamings and the freezes that are still in force. A cluster that leaves the map
+// loses its place.
 // A cluster that has lost entries starts again in the same way, and also gets a lost halt in force.
 // Errors: those of the store. After an error, a change may or may not have been stored.
 // Threads: any; all methods block on the store.

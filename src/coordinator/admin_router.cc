@@ -110,6 +110,9 @@ QueuedAction ReadQueuedAction(const AdminEndpoint& endpoint, const Identity& sen
     action.parameters = {{"asset", asset.name},
                          {"assetId", std::to_string(asset.id.value())},
                          {"scale", std::to_string(asset.scale)}};
+  } else if (endpoint.id == AdminEndpointId::kRenameAsset) {
+    action.parameters = {{"asset", ReadName(reader, "asset")},
+                         {"newName", ReadName(reader, "newName")}};
   } else if (endpoint.id == AdminEndpointId::kSymbolStatus) {
     // The clusters will see only the Coordinator's key.
     const auto status = ReadSymbolStatus(reader, no_reference).status;

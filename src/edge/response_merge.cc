@@ -9,6 +9,7 @@
 
 #include "protocol/decimal.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -91,6 +92,8 @@ ResponseMerge FindMerge(EndpointId id) {
       return &MergeExchangeInfo;
     case EndpointId::kAssetDetail:
       return &MergeObjects;
+    case EndpointId::kDelistSchedule:
+      return &MergeDelistSchedules;
     case EndpointId::kOrderList:
       return &TakeFirst;
     case EndpointId::kCancelAllAfter:
@@ -160,6 +163,25 @@ std::string MergeAccounts(const std::vector<std::string>& responses) {
   merged.RemoveMember("balances");
   merged.AddMember("balances", balances, allocator);
   return SerializeJson(merged);
+}
+
+std::string MergeDelistSchedules(const std::vector<std::string>& responses) {
+  std::map<std::int64_t, std::vector<std::string>> schedule;
+  for (const std::string& response : responses) {
+    if (const rapidjson::Document rows = ParseJson(response); rows.IsArray()) {
+      for (const Json& row : rows.GetArray()) {
+        JsonReader reader(row);
+        reader.Take("symbols", schedule[reader.Number("delistTime")]);
+      }
+    }
+  }
+  std::string merged;
+  JsonWriter json(merged);
+  json.Objects(schedule, [&](const auto& delisting) {
+    json.Field("delistTime", delisting.first);
+    json.ListField("symbols", delisting.second);
+  });
+  return merged;
 }
 
 std::string MergeResults(const std::vector<std::string>& responses, ResponseMerge merge) {

@@ -31,6 +31,9 @@ using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 // GET account: the first response, with each asset's balances summed and the latest updateTime.
 [[nodiscard]] std::string MergeAccounts(const std::vector<std::string>& responses);
 
+// GET delist-schedule: one row for each time, the earliest first.
+[[nodiscard]] std::string MergeDelistSchedules(const std::vector<std::string>& responses);
+
 // GET exchangeInfo: the first response, with the symbols of all clusters.
 [[nodiscard]] std::string MergeExchangeInfo(const std::vector<std::string>& responses);
 

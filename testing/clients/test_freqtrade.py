@@ -1,4 +1,5 @@
-"""freqtrade, unchanged, in live spot and futures mode: the bot buys, places its stop on the exchange, and the stop sells when the price falls."""
+"""freqtrade, unchanged, in live spot and futures mode: the bot buys, places its stop on the exchange, and the stop sells when the price falls.
+Its DelistFilter drops a market whose delisting is announced."""
 
 import time
 
@@ -6,6 +7,7 @@ import pytest
 from exchange import Exchange, wait_until
 from freqtrade_bot import FREQTRADE, PAIR, PERPETUAL, Bot, futures_bot
 from futures import Market
+from rest import Rest
 
 SYMBOL = "BTCUSDT"
 
@@ -22,7 +24,10 @@ def test_a_spot_stop_on_the_exchange_sells_when_the_price_falls(exchange):
     maker, trader = exchange.python_binance("maker"), exchange.python_binance("taker")
     maker.order_limit_sell(symbol=SYMBOL, quantity="1", price="60000")
     maker.order_limit_buy(symbol=SYMBOL, quantity="1", price="59900")
-    with Bot(exchange, "taker") as bot:
+    Rest(exchange.address, exchange.keys["admin"]).signed("PUT", "/admin/v1/symbol/delisting", symbol="ETHUSDT", delistTime=4_000_000_000_000)
+    pairlists = [{"method": "StaticPairList"}, {"method": "DelistFilter"}]
+    with Bot(exchange, "taker", pairlists=pairlists, exchange={"pair_whitelist": [PAIR, "ETH/USDT"]}) as bot:
+        wait_until(lambda: bot.request("GET", "whitelist")["whitelist"] == [PAIR])
         bot.request("POST", "forceenter", pair=PAIR, side="long")
         wait_until(lambda: trader.get_open_orders(symbol=SYMBOL))
         (stop,) = trader.get_open_orders(symbol=SYMBOL)

@@ -235,6 +235,7 @@ def walk_account(call, order_id):
     assert len(call("orderRateLimit", recvWindow=5000)) == 2
     call("commission", symbol=SYMBOL, recvWindow=5000)
     assert len(call("tradeFees", recvWindow=5000)) == 2
+    assert call("delistSchedule", recvWindow=5000) == []
     assert [fee["symbol"] for fee in call("tradeFees", symbol=SYMBOL)] == [SYMBOL]
     assert call("myFilters", symbol=SYMBOL, recvWindow=5000)["symbolFilters"] == call("exchangeInfo", symbol=SYMBOL)["symbols"][0]["filters"]
     allowed = {name for name, value in call("apiRestrictions", recvWindow=5000).items() if value}
@@ -348,7 +349,8 @@ SIGNED = [operation["operationId"] for _, _, operation in OPERATIONS if {"ApiKey
 def test_rejections_match_their_schemas(own_exchange, operation_id):
     call = Caller(Rest(own_exchange.address, own_exchange.keys["maker"]))
     call.rest.secret = "0" * 64
-    assert call(operation_id, 400)["code"] == -1022
+    if operation_id != "delistSchedule":  # the key suffices
+        assert call(operation_id, 400)["code"] == -1022
     call.rest.key = "A" * 64
     assert call(operation_id, 401)["code"] == -2015
 

@@ -68,6 +68,10 @@ def walk_markets(call):
     assert call("PUT", "symbol/filters", symbol="SOLUSDT", **(FILTERS | {"minQty": "0.01"}))["minQty"].rstrip("0") == "0.01"
     call("PUT", "symbol/filters", 400, symbol="SOLUSDT")
     call("PUT", "symbol/fees", symbol="SOLUSDT", **FEES)
+    assert call("PUT", "asset/name", asset="SOL", newName="SOL2")["formerNames"] == ["SOL"]
+    call("PUT", "asset/name", 409, asset="BTC", newName="SOL")
+    assert call("PUT", "symbol/delisting", symbol="SOLUSDT", delistTime=4_000_000_000_000)["status"] == "TRADING"
+    call("PUT", "symbol/delisting", 400, symbol="SOLUSDT", delistTime=4_000_000_000)  # seconds
     assert len(call("GET", "symbols")) == 3 and len(call("GET", "symbols", symbol="SOLUSDT")) == 1 and len(call("GET", "assets")) == 4
 
 

@@ -10,6 +10,9 @@
 #include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
+#include "base/strings.h"
+#include "base/time_units.h"
+#include "feeder/utc_time.h"
 #include "net/http_request.h"
 
 namespace lockstep {
@@ -145,6 +148,20 @@ void AddFeeOptions(const AdminBuilder& build, CLI::App& command) {
   build.Option(command, "--maker-fee", "makerFee", "Fraction of the traded amount, e.g. 0.001");
   build.Option(command, "--taker-fee", "takerFee",
                "Fraction of the traded amount; negative for a rebate");
+}
+
+std::string ToTimeParameter(const std::string& text) {
+  if (ParseExact<std::uint64_t>(text)) {
+    return text;
+  }
+  for (const char* omitted : {"", ":00", "T00:00:00"}) {
+    if (const auto time_ns = ParseUtcTime(text + omitted)) {
+      return std::to_string(*time_ns / kNsPerMs);
+    }
+  }
+  throw CLI::ValidationError(
+      "'" + text +
+      "' is not a time such as 2026-05-01, 2026-05-01T12:00:00Z or milliseconds since 1970");
 }
 
 }  // namespace lockstep

@@ -86,6 +86,10 @@ class AdminBuilder {
   int& exit_code_;
 };
 
+// Converts a date or a time to the API's form, as an option's transform. A number is already in that
+// form.
+[[nodiscard]] std::string ToTimeParameter(const std::string& text);
+
 // The families of subcommands, each in its own *_subcommands.cc.
 void AddMarketSubcommands(const AdminBuilder& build);
 void AddClusterSubcommands(const AdminBuilder& build);

@@ -102,20 +102,34 @@ std::string RulesText(const Json& response) {
   return text;
 }
 
+// Adds a column for a member that most tables lack, if any row has it.
+std::string TableWithRareColumn(const Json& list, std::vector<JsonColumn> columns,
+                                const JsonColumn& rare) {
+  if (std::ranges::any_of(Elements(&list), [&](const Json& row) {
+        return FindJsonMember(row, rare.member.c_str()) != nullptr;
+      })) {
+    columns.push_back(rare);
+  }
+  return TableText(Elements(&list), std::move(columns));
+}
+
 std::string AssetsText(const Json& list) {
-  return TableText(Elements(&list),
-                   {{"ASSET", "asset", 16, true}, {"ID", "assetId", 10}, {"SCALE", "scale", 5}});
+  return TableWithRareColumn(
+      list, {{"ASSET", "asset", 16, true}, {"ID", "assetId", 10}, {"SCALE", "scale", 5}},
+      {"FORMER NAMES", "formerNames", 0, true});
 }
 
 std::string SymbolsText(const Json& list) {
-  return TableText(Elements(&list), {{"SYMBOL", "symbol", 16, true},
-                                     {"STATUS", "status", 11, true},
-                                     {"MAKER", "makerFee", 9},
-                                     {"TAKER", "takerFee", 9},
-                                     {"TICK", "tickSize", 12},
-                                     {"STEP", "stepSize", 12},
-                                     {"MIN QTY", "minQty", 12},
-                                     {"MIN NOTIONAL", "minNotional", 12}});
+  return TableWithRareColumn(list,
+                             {{"SYMBOL", "symbol", 16, true},
+                              {"STATUS", "status", 11, true},
+                              {"MAKER", "makerFee", 9},
+                              {"TAKER", "takerFee", 9},
+                              {"TICK", "tickSize", 12},
+                              {"STEP", "stepSize", 12},
+                              {"MIN QTY", "minQty", 12},
+                              {"MIN NOTIONAL", "minNotional", 12}},
+                             {"DELISTING", "delistTime", 0});
 }
 
 std::string FeeTiersText(const Json& list) {

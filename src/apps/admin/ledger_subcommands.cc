@@ -18,9 +18,7 @@
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "base/strings.h"
-#include "base/time_units.h"
 #include "client/rest/rest_request.h"
-#include "feeder/utc_time.h"
 
 namespace lockstep {
 namespace {
@@ -83,21 +81,6 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
     cursor = page.next_page;
   } while (!cursor.empty());
   return Status::Ok();
-}
-
-// Converts a date or a time to the API's form. A number is already in that form.
-std::string ToTimeParameter(const std::string& text) {
-  if (ParseExact<std::uint64_t>(text)) {
-    return text;
-  }
-  for (const char* omitted : {"", ":00", "T00:00:00"}) {
-    if (const auto time_ns = ParseUtcTime(text + omitted)) {
-      return std::to_string(*time_ns / kNsPerMs);
-    }
-  }
-  throw CLI::ValidationError(
-      "'" + text +
-      "' is not a time such as 2026-05-01, 2026-05-01T12:00:00Z or milliseconds since 1970");
 }
 
 void AddExport(const AdminBuilder& build, CLI::App& command, std::string_view path) {

@@ -1,5 +1,8 @@
 // lockstep admin: assets, symbols, contracts and kill switches.
 #include <CLI/CLI.hpp>
+#include <memory>
+#include <string>
+#include <string_view>
 
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_text.h"
@@ -47,9 +50,38 @@ void AddAssetCommands(const AdminBuilder& build) {
                "Asset id, which a Coordinator requires; default: the next free id");
   AdminBuilder::AllClustersFlag(create);
   build.Sends(create, RestMethod::kPost, "/admin/v1/asset");
+  CLI::App& rename = *asset.add_subcommand(
+      "rename", "Give an asset a new name; requests may still use the old one");
+  build.Argument(rename, "name", "asset", "Asset, e.g. MATIC");
+  build.Argument(rename, "new-name", "newName", "Its new name, e.g. POL");
+  AdminBuilder::AllClustersFlag(rename);
+  build.Sends(rename, RestMethod::kPut, "/admin/v1/asset/name");
   CLI::App& list = *asset.add_subcommand("list", "List all assets");
   build.ClusterOption(list);
   build.Sends(list, RestMethod::kGet, "/admin/v1/assets", AdminView::kAssets);
+}
+
+void AddDelistingCommands(const AdminBuilder& build, CLI::App& symbol) {
+  static constexpr std::string_view kPath = "/admin/v1/symbol/delisting";
+  CLI::App& delist = *symbol.add_subcommand(
+      "delist", "Close a spot market and cancel all its orders, now or at an announced time");
+  build.Argument(delist, "name", "symbol", "Symbol, e.g. BTCUSDT");
+  const auto time = std::make_shared<std::string>("NOW");
+  delist
+      .add_option("--at", *time,
+                  "When: 2026-05-01 or 2026-05-01T12:00 in UTC, or ms since 1970; default: now")
+      ->transform(ToTimeParameter);
+  build.Calls(delist, [arguments = build.arguments(), time] {
+    arguments->parameters.emplace_back("delistTime", *time);
+    return SendAdminRequest(*arguments, arguments->http, RestMethod::kPut, kPath,
+                            AdminView::kAction);
+  });
+
+  CLI::App& relist = *symbol.add_subcommand(
+      "relist", "Revoke a spot market's delisting; a closed market then needs `resume`");
+  build.Argument(relist, "name", "symbol", "Symbol, e.g. BTCUSDT");
+  build.Fixed(relist, "delistTime", "NEVER");
+  build.Sends(relist, RestMethod::kPut, kPath);
 }
 
 void AddSymbolCommands(const AdminBuilder& build) {
@@ -74,6 +106,8 @@ void AddSymbolCommands(const AdminBuilder& build) {
   build.Argument(status, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Argument(status, "status", "status", "TRADING, POST_ONLY, CANCEL_ONLY, HALT or CLOSED");
   build.Sends(status, RestMethod::kPut, "/admin/v1/symbol/status");
+
+  AddDelistingCommands(build, symbol);
 
   CLI::App& filters = *symbol.add_subcommand("filters", "Change filters; 0 disables a filter");
   build.Argument(filters, "name", "symbol", "Symbol, e.g. BTCUSDT");

@@ -256,7 +256,8 @@ class AdminGateway::Impl final : public HttpHandler {
     AdminAction action = MakeAction({.endpoint = endpoint.id,
                                      .id = call.identity.request_id,
                                      .account = call.identity.account,
-                                     .main_account = keys_.MainAccountOf(call.identity.account)},
+                                     .main_account = keys_.MainAccountOf(call.identity.account),
+                                     .received_ns = call.received_ns},
                                     reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {

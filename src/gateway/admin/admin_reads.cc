@@ -51,7 +51,10 @@ void AdminReads::Assets(const ApiCall& call, ParameterReader& reader) const {
   }
   ApiResponse response;
   JsonWriter json(response.body);
-  json.Objects(reference_.assets(), [&](const auto& one) { WriteAssetMembers(json, one.second); });
+  json.Objects(reference_.assets(), [&](const auto& one) {
+    WriteAssetMembers(json, one.second);
+    WriteFormerNames(json, reference_, one.first);
+  });
   call.reply->Send(std::move(response));
 }
 

@@ -47,6 +47,7 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kOrderRateLimit, kGet, "/api/v3/rateLimit/order", "account.rateLimits.orders", kRead, 40},
     {Id::kCommission, kGet, "/api/v3/account/commission", "account.commission", kRead, 20},
     {Id::kTradeFees, kGet, "/sapi/v1/asset/tradeFee", "", kRead, 1},
+    {Id::kDelistSchedule, kGet, "/sapi/v1/spot/delist-schedule", "", Security::kKey, 10},
     {Id::kTransfer, kPost, "/sapi/v1/asset/transfer", "", Security::kTransfer, 1},
     {Id::kTransferHistory, kGet, "/sapi/v1/asset/transfer", "", kRead, 1},
     {Id::kAssetDetail, kGet, "/sapi/v1/asset/assetDetail", "", kRead, 1},

@@ -145,6 +145,7 @@ enum class EndpointId : std::uint8_t {
   kStatement,
   kMarketStatus,
   kContractStatus,
+  kDelistSchedule,
 };
 static_assert(static_cast<int>(EndpointId::kPlaceOrder) == 12 &&
               static_cast<int>(EndpointId::kCancelOpenOrders) == 19 &&

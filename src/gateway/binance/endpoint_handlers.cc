@@ -72,6 +72,7 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::MarketTable() {
       {kKlines, Bind(market_, &Market::Klines)},
       {kContinuousKlines, Bind(market_, &Market::ContinuousKlines)},
       {kAveragePrice, Bind(market_, &Market::AveragePrice)},
+      {kDelistSchedule, Bind(market_, &Market::DelistSchedule)},
       {kMarketStatus, Bind(market_, &Market::MarketStatus)},
       {kTicker24h, Bind(market_, &Market::Ticker24h)},
       {kTickerPrice, Bind(market_, &Market::Ticker, MarketQueryKind::kTickerPrice)},

@@ -6,8 +6,8 @@
 #include "gateway/admin/actions/admin_enum_names.h"
 #include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/admin_requests.h"
-#include "gateway/admin/actions/contract_actions.h"
 #include "gateway/admin/actions/custody_actions.h"
+#include "gateway/admin/actions/listing_actions.h"
 #include "gateway/admin/actions/migration_actions.h"
 #include "gateway/admin/actions/timeline_routes.h"
 #include "gateway/admin/actions/transfer_actions.h"
@@ -28,6 +28,9 @@ AdminAction MakeCreateAsset(const ActionRequest& request, ParameterReader& reade
     if (const AssetInfo* const created = reference.FindAsset(name)) {
       WriteAssetMembers(json, *created);
     }
+  };
+  action.explain = [&reference, name = asset.name](const StepOutcome& outcome) {
+    return ExplainFormerName(outcome, reference, name);
   };
   return action;
 }
@@ -57,6 +60,9 @@ AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& read
   AdminAction action;
   std::vector<std::string> names;
   for (const SymbolInfo* symbol : parsed.symbols) {
+    if (reader.Has("from") && symbol->IsDelistedAt(request.received_ns)) {
+      continue;
+    }
     // A retry with `from` selects fewer symbols, so a step is numbered by its symbol.
     const std::size_t step = reader.Has("from") ? symbol->id.value() : action.steps.size();
     action.steps.push_back({.command = AdminCommand::SetSymbolStatus(symbol->id, parsed.status,
@@ -69,6 +75,7 @@ AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& read
     json.Field("status", ToAdminName(status));
     json.ListField("symbols", names);
   };
+  action.explain = ExplainDelisted;
   return action;
 }
 
@@ -192,7 +199,11 @@ AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
     case AdminEndpointId::kContract:
       return MakeContract(request, reader);
     case AdminEndpointId::kDelistContract:
-      return MakeDelisting(request, reader);
+      return MakeContractDelisting(request, reader);
+    case AdminEndpointId::kSymbolDelisting:
+      return MakeSpotDelisting(request, reader);
+    case AdminEndpointId::kRenameAsset:
+      return MakeRenaming(request, reader, reference);
     case AdminEndpointId::kMigrationStep:
       return MakeMigrationStep(request, reader);
     case AdminEndpointId::kMigrationImport:

@@ -66,6 +66,7 @@ struct ActionRequest {
   RequestId id;            // the steps' ids derive from it: see StepId
   AccountId account;       // the operator's account
   AccountId main_account;  // identifies the operator, who may have several accounts
+  std::int64_t received_ns = 0;
 };
 
 // Builds a single-command action, without a response writer.

@@ -61,6 +61,8 @@ enum class AdminEndpointId : std::uint8_t {
   kAccountList,
   kTimeline,
   kTimelineStep,
+  kRenameAsset,
+  kSymbolDelisting,
 };
 
 // Where a Coordinator sends a request.

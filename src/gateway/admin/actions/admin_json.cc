@@ -21,11 +21,24 @@ void WriteAssetMembers(JsonWriter& json, const AssetInfo& asset) {
   json.Field("scale", asset.scale);
 }
 
-void WriteSymbolMembers(JsonWriter& json, const SymbolInfo& symbol) {
-  const FilterInfo& filters = symbol.filters;
+void WriteFormerNames(JsonWriter& json, const ReferenceData& reference, AssetId asset) {
+  if (const auto names = reference.FormerNames(asset); !names.empty()) {
+    json.ListField("formerNames", names);
+  }
+}
+
+void WriteSymbolStatusMembers(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("symbol", symbol.name);
   json.Field("symbolId", symbol.id.value());
   json.Field("status", ToAdminName(symbol.status));
+  if (symbol.delist_ns != 0) {
+    json.TimeField("delistTime", symbol.delist_ns);
+  }
+}
+
+void WriteSymbolMembers(JsonWriter& json, const SymbolInfo& symbol) {
+  const FilterInfo& filters = symbol.filters;
+  WriteSymbolStatusMembers(json, symbol);
   json.Field("baseAsset", symbol.base.name);
   json.Field("quoteAsset", symbol.quote.name);
   json.Field("priceScale", symbol.price_scale);

@@ -27,14 +27,6 @@ bool IsName(std::string_view text) {
          });
 }
 
-std::string ReadName(ParameterReader& reader, std::string_view name) {
-  const std::string_view text = reader.Mandatory(name);
-  if (!IsName(text)) {
-    reader.Fail(ErrorKind::kIllegalCharacters, name, kNameRange);
-  }
-  return std::string(text);
-}
-
 // Reads an integer within the inclusive bounds.
 std::optional<std::int64_t> ReadInteger(ParameterReader& reader, std::string_view name,
                                         std::int64_t min_value, std::int64_t max_value) {
@@ -200,6 +192,14 @@ bool SetFee(ParameterReader& reader, std::string_view name, std::int32_t& to) {
   const auto ppm = ReadUnits(reader, name, kPpmScale, -limits::kMaxFeePpm, limits::kMaxFeePpm);
   to = static_cast<std::int32_t>(ppm.value_or(to));
   return ppm.has_value();
+}
+
+std::string ReadName(ParameterReader& reader, std::string_view name) {
+  const std::string_view text = reader.Mandatory(name);
+  if (!IsName(text)) {
+    reader.Fail(ErrorKind::kIllegalCharacters, name, kNameRange);
+  }
+  return std::string(text);
 }
 
 const AssetInfo* ReadAsset(ParameterReader& reader, const ReferenceData& reference,

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -28,6 +29,8 @@ bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t max_
 // Reads a fee rate from -1 to 1 as parts per million. Sets `to` if the parameter is given, and
 // returns whether it was.
 [[nodiscard]] bool SetFee(ParameterReader& reader, std::string_view name, std::int32_t& to);
+// Reads a new name for an asset or a symbol.
+[[nodiscard]] std::string ReadName(ParameterReader& reader, std::string_view name);
 // Returns null for an unknown asset.
 [[nodiscard]] const AssetInfo* ReadAsset(ParameterReader& reader, const ReferenceData& reference,
                                          std::string_view name);

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstring>
 #include <optional>
+#include <ranges>
 #include <span>
 
 #include "base/ascii.h"
@@ -113,7 +114,10 @@ void SecondOperatorRule::Apply(AdminAction& action, const Identity& sender, cons
   if (reference.rules() < kRulesOfSecondOperator) {
     return reader.Fail(MakeAdminError(AdminErrorKind::kUnderOlderRules));
   }
-  const auto listed = thresholds.find(asset->name);
+  auto listed = thresholds.find(asset->name);
+  for (const std::string& former : reference.FormerNames(id) | std::views::reverse) {
+    listed = listed != thresholds.end() ? listed : thresholds.find(former);
+  }
   const OperatorStamp stamp{.main_account = person.value(),
                             .threshold = pays_sender || listed == thresholds.end()
                                              ? 0

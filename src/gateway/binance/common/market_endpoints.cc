@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -184,6 +185,33 @@ void MarketEndpoints::MarketStatus(const ApiCall& call, ParameterReader& reader)
   call.SendObject([&](JsonWriter& json) {
     json.Field("symbol", symbol->name);
     json.Field("tradingStatus", std::string_view(sbe::TradingStatus::c_str(symbol->status)));
+    if (symbol->delist_ns != 0) {
+      json.TimeField("delistTime", symbol->delist_ns);
+      json.Field("delisted", symbol->IsDelistedAt(state_.clock.WallNs()));
+    }
+  });
+}
+
+void MarketEndpoints::DelistSchedule(const ApiCall& call, ParameterReader& reader) {
+  // The key suffices, but most client libraries sign every request to /sapi.
+  for (const std::string_view name : {"timestamp", "recvWindow", "signature"}) {
+    reader.Ignore(name);
+  }
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  std::map<std::int64_t, std::vector<std::string_view>> schedule;
+  for (const auto& [id, symbol] : state_.reference.symbols()) {
+    if (symbol.delist_ns != 0 && !symbol.IsDelistedAt(state_.clock.WallNs()) &&
+        state_.IsTradedHere(symbol)) {
+      schedule[symbol.delist_ns].push_back(symbol.name);
+    }
+  }
+  call.SendJson([&](JsonWriter& json) {
+    json.Objects(schedule, [&](const auto& delisting) {
+      json.TimeField("delistTime", delisting.first);
+      json.ListField("symbols", delisting.second);
+    });
   });
 }
 

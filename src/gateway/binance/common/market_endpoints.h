@@ -21,6 +21,8 @@ class MarketEndpoints : public EndpointGroup {
   void Depth(const ApiCall& call, ParameterReader& reader);
   void AveragePrice(const ApiCall& call, ParameterReader& reader);
   void MarketStatus(const ApiCall& call, ParameterReader& reader);
+  // The announced delistings of this cluster's spot symbols, the earliest first.
+  void DelistSchedule(const ApiCall& call, ParameterReader& reader);
   void Ticker24h(const ApiCall& call, ParameterReader& reader);
   // `kind` is kTickerPrice or kBookTicker.
   void Ticker(const ApiCall& call, ParameterReader& reader, MarketQueryKind kind);

@@ -1,5 +1,6 @@
 #include "gateway/binance/spot/exchange_info.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -98,14 +99,32 @@ bool MayTrail(const SymbolInfo& symbol, std::uint32_t rules) {
   return rules >= kRulesOfTrails && symbol.status != sbe::TradingStatus::POST_ONLY;
 }
 
-void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules,
+// Returns the names of the base and quote asset. Clients such as ccxt identify a market by these, so
+// a delisted MATICUSDT shows MATIC again: as POL/USDT, it would hide its successor.
+std::pair<std::string, std::string> AssetNamesOf(const ReferenceData& reference,
+                                                 const SymbolInfo& symbol) {
+  if (symbol.IsDelistedAt(INT64_MAX)) {
+    for (std::size_t length = 1; length < symbol.name.size(); ++length) {
+      std::pair names(symbol.name.substr(0, length), symbol.name.substr(length));
+      if (reference.FindAsset(names.first) == reference.FindAsset(symbol.base.id) &&
+          reference.FindAsset(names.second) == reference.FindAsset(symbol.quote.id)) {
+        return names;
+      }
+    }
+  }
+  return {symbol.base.name, symbol.quote.name};
+}
+
+void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, const ReferenceData& reference,
                  bool with_permission_sets) {
+  const std::uint32_t rules = reference.rules();
+  const auto [base, quote] = AssetNamesOf(reference, symbol);
   json.BeginObject();
   json.Field("symbol", symbol.name);
   json.Field("status", ApiName(symbol.status));
-  json.Field("baseAsset", symbol.base.name);
+  json.Field("baseAsset", base);
   json.Field("baseAssetPrecision", kTextDecimals);
-  json.Field("quoteAsset", symbol.quote.name);
+  json.Field("quoteAsset", quote);
   json.Field("quotePrecision", kTextDecimals);
   json.Field("quoteAssetPrecision", kTextDecimals);
   json.Field("baseCommissionPrecision", kTextDecimals);
@@ -161,7 +180,7 @@ SymbolTexts MakeSpotTexts(const ReferenceData& reference, IoThread& loop,
                           bool with_permission_sets) {
   return {reference, loop, SymbolTexts::Market::kSpot,
           [&reference, with_permission_sets](JsonWriter& json, const SymbolInfo& symbol) {
-            WriteSymbol(json, symbol, reference.rules(), with_permission_sets);
+            WriteSymbol(json, symbol, reference, with_permission_sets);
           }};
 }
 

@@ -1,4 +1,4 @@
-#include "gateway/admin/actions/contract_actions.h"
+#include "gateway/admin/actions/listing_actions.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -9,10 +9,13 @@
 #include <vector>
 
 #include "base/strings.h"
+#include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/safe_defaults.h"
 #include "gateway/api/parameter_reader.h"
+#include "protocol/commands.h"
 #include "protocol/decimal.h"
+#include "protocol/listings.h"
 
 namespace lockstep {
 namespace {
@@ -123,7 +126,7 @@ AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) 
   return action;
 }
 
-AdminAction MakeDelisting(const ActionRequest& request, ParameterReader& reader) {
+AdminAction MakeContractDelisting(const ActionRequest& request, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   if (reader.failed()) {
     return {};
@@ -133,6 +136,77 @@ AdminAction MakeDelisting(const ActionRequest& request, ParameterReader& reader)
     json.Field("symbol", name);
   };
   return action;
+}
+
+AdminAction MakeSpotDelisting(const ActionRequest& request, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  const std::string_view time = reader.Mandatory("delistTime");
+  const bool relists = time == "NEVER";
+  const bool is_announced = !relists && time != "NOW";
+  const std::int64_t delist_ns = is_announced ? reader.TimeNs("delistTime").value_or(0) : 0;
+  if (reader.failed()) {
+    return {};
+  }
+  if (symbol->perpetual) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kInvalidDefinition,
+                               symbol->name + " is a contract, which `contract delist` closes"));
+  } else if (is_announced && delist_ns <= request.received_ns) {
+    // The engine would delist at once, which a mistyped time must not cause.
+    reader.Fail(MakeAdminError(AdminErrorKind::kUnsafeParameters,
+                               "delistTime lies in the past; it counts milliseconds since 1970"));
+  }
+  const auto fill = [&](sbe::DelistSymbol& codec) {
+    codec.symbol(symbol->id.value()).delistNs(delist_ns).relists(relists ? 1 : 0);
+  };
+  AdminAction action = OneStep(request, AdminCommand::Of<sbe::DelistSymbol>(request.id, fill),
+                               "delistTime lies too far ahead");
+  action.write_response = [symbol](JsonWriter& json, const std::vector<StepOutcome>&) {
+    WriteSymbolStatusMembers(json, *symbol);
+  };
+  action.explain = ExplainDelisted;
+  return action;
+}
+
+std::optional<ApiError> ExplainDelisted(const StepOutcome& outcome) {
+  if (outcome.reason != sbe::RejectReason::MARKET_CLOSED) {
+    return std::nullopt;
+  }
+  return MakeAdminError(AdminErrorKind::kRefused,
+                        "the symbol is delisted; `lockstep admin symbol relist` revokes that");
+}
+
+AdminAction MakeRenaming(const ActionRequest& request, ParameterReader& reader,
+                         const ReferenceData& reference) {
+  const AssetInfo* const asset = ReadAsset(reader, reference, "asset");
+  const std::string name = ReadName(reader, "newName");
+  if (reader.failed()) {
+    return {};
+  }
+  const auto fill = [&](sbe::RenameAsset& codec) { codec.asset(asset->id.value()).putName(name); };
+  AdminAction action = OneStep(request, AdminCommand::Of<sbe::RenameAsset>(request.id, fill), name);
+  action.write_response = [asset, &reference](JsonWriter& json, const std::vector<StepOutcome>&) {
+    WriteAssetMembers(json, *asset);
+    WriteFormerNames(json, reference, asset->id);
+  };
+  action.explain = [name, &reference](const StepOutcome& outcome) {
+    return outcome.reason == sbe::RejectReason::EXCHANGE_FULL
+               ? MakeAdminError(AdminErrorKind::kRefused,
+                                "an asset keeps its former names, and has room for " +
+                                    std::to_string(kMaxFormerNames))
+               : ExplainFormerName(outcome, reference, name);
+  };
+  return action;
+}
+
+std::optional<ApiError> ExplainFormerName(const StepOutcome& outcome,
+                                          const ReferenceData& reference, const std::string& name) {
+  const AssetInfo* const owner = reference.FindAsset(name);
+  if (outcome.reason != sbe::RejectReason::ALREADY_EXISTS || owner == nullptr ||
+      owner->name == name) {
+    return std::nullopt;
+  }
+  return MakeAdminError(AdminErrorKind::kAlreadyExists,
+                        name + " is a former name of " + owner->name + ", and stays reserved");
 }
 
 }  // namespace lockstep
