@@ -7,15 +7,21 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
+#include "base/status.h"
 #include "base/strings.h"
 #include "feeder/json_fields.h"
 #include "feeder/price_columns.h"
 #include "feeder/price_fields.h"
+#include "feeder/venue_price.h"
 #include "feeder/zip_archive.h"
+#include "protocol/contracts.h"
 #include "protocol/text/json_reader.h"
 #include "tables/line_reader.h"
 #include "tables/row_fields.h"
@@ -29,8 +35,9 @@ constexpr std::size_t kHeadLines = 24;
 // Collects the prices of one symbol from the rows of a file. Its errors name no file or line.
 class PriceCollector {
  public:
-  explicit PriceCollector(const PriceFileOptions& options)
-      : options_(options), wanted_(NameKey(options.symbol)) {}
+  // With `of_contract`, collects the rows of the symbol's perpetual contract instead.
+  explicit PriceCollector(const PriceFileOptions& options, bool of_contract = false)
+      : options_(options), wanted_(NameKey(options.symbol)), of_contract_(of_contract) {}
 
   Status AddRow(std::string_view line, const PriceTable& table) {
     // The header repeats where several files were concatenated.
@@ -73,16 +80,28 @@ class PriceCollector {
   [[nodiscard]] std::optional<std::string> OnlyOtherSymbol() const {
     return prices_.empty() && !has_several_ && may_stand_in_ ? std::optional(other_) : std::nullopt;
   }
+  [[nodiscard]] bool HasOnlySeenContract() const {
+    return prices_.empty() && has_skipped_contract_;
+  }
   [[nodiscard]] const std::string& other_symbol() const { return other_; }
   [[nodiscard]] std::vector<VenuePrice> TakePrices() { return std::move(prices_); }
 
  private:
+  // NameKey alone would drop the dot, and take the spot pair BTCUSDP for BTCUSD.P.
+  [[nodiscard]] bool NamesContract(std::string_view symbol) const {
+    const std::size_t dot = symbol.rfind('.');
+    return dot != std::string_view::npos &&
+           EqualsIgnoringCase(symbol.substr(dot), kPerpetualSuffix) &&
+           NameKey(symbol.substr(0, dot)) == wanted_;
+  }
+
   Status Add(const RowFields& fields, const PriceColumns& columns, char separator) {
     const auto field = [&fields](std::size_t column) {
       return column < fields.size() ? fields[column] : std::string_view();
     };
     if (const std::string_view symbol = field(columns.symbol);
-        !symbol.empty() && NameKey(symbol) != wanted_) {
+        !symbol.empty() && (of_contract_ ? !NamesContract(symbol) : NameKey(symbol) != wanted_)) {
+      has_skipped_contract_ = has_skipped_contract_ || NamesContract(symbol);
       has_several_ = has_several_ || (!other_.empty() && other_ != symbol);
       may_stand_in_ = columns.has_foreign_symbols || wanted_.empty();
       other_ = symbol;
@@ -107,10 +126,12 @@ class PriceCollector {
 
   const PriceFileOptions& options_;
   const std::string wanted_;
+  const bool of_contract_;
   std::vector<VenuePrice> prices_;
   std::string other_;  // the last symbol that was skipped
   bool has_several_ = false;
   bool may_stand_in_ = false;
+  bool has_skipped_contract_ = false;
 };
 
 // Skips empty lines, and a spreadsheet's empty rows.
@@ -168,9 +189,10 @@ Status CollectPrices(const std::string& path, const PriceFileOptions& options,
 Result<std::vector<VenuePrice>> ReadUnzipped(const std::string& path, PriceFileOptions options) {
   PriceCollector collector(options);
   LOCKSTEP_RETURN_IF_ERROR(CollectPrices(path, options, collector));
-  if (const auto symbol = collector.OnlyOtherSymbol()) {
-    options.symbol = *symbol;
-    PriceCollector second(options);
+  const bool of_contract = collector.HasOnlySeenContract();
+  if (const auto symbol = collector.OnlyOtherSymbol(); symbol || of_contract) {
+    options.symbol = of_contract ? options.symbol : *symbol;
+    PriceCollector second(options, of_contract);
     LOCKSTEP_RETURN_IF_ERROR(CollectPrices(path, options, second));
     if (auto prices = second.TakePrices(); !prices.empty()) {
       return prices;

@@ -21,6 +21,7 @@ namespace lockstep {
 
 struct PriceFileOptions {
   // If the file names symbols, the others are skipped. Empty: the file must have only one.
+  // If no row names the symbol, the rows of its perpetual contract are read.
   std::string symbol = {};
   // A name from the header, or a number from 1. Empty: the file must make the column clear.
   std::string time_column = {};

@@ -7,8 +7,11 @@
 #include <cstdint>
 #include <cstdio>
 #include <fstream>
+#include <ios>
 #include <string>
 #include <string_view>
+
+#include "feeder/venue_price.h"
 
 namespace lockstep {
 namespace {
@@ -112,6 +115,16 @@ TEST(PriceFile, NeverGuessesTheDecimalSign) {
   EXPECT_EQ(Read("time,price\n1777636800,1.234\n"), "1.234@0 ");
   EXPECT_THAT(Read("time;price\n1777636800;1.5\n", {.decimal_sign = ','}),
               HasSubstr("price '1.5' is not a number such as 236,47"));
+}
+
+TEST(PriceFile, ReadsTheContractsRowsIfThePairHasNone) {
+  EXPECT_EQ(Read("symbol,time,price\nBTCUSDT.P,1777636800,5\nETHUSDT.P,1777636800,6\n"), "5@0 ");
+  EXPECT_EQ(Read("1777636800,5,btcusdt.p\n"), "5@0 ");
+  EXPECT_EQ(Read("{\"symbol\":\"BTCUSDT.P\",\"time\":1777636800,\"price\":5}\n"), "5@0 ");
+  EXPECT_EQ(Read("symbol,time,price\nBTCUSDT.P,1777636800,5\nBTCUSDT,1777636800,6\n"), "6@0 ");
+  EXPECT_EQ(Read("symbol,time,price\nBTCUSDP,1777636800,5\nBTCUSD.P,1777636800,6\n",
+                 {.symbol = "BTCUSD"}),
+            "6@0 ");
 }
 
 TEST(PriceFile, SkipsOtherSymbols) {
