@@ -143,7 +143,7 @@ paths:
     post:
       operationId: testFuturesOrder
       tags: [orders]
-      summary: Validate an order's format and filters without placing it. The parameters are the same as for POST order.
+      summary: Run all checks of an order, except for its margin, without placing it. The parameters are the same as for POST order.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:

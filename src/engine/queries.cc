@@ -17,6 +17,7 @@
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
 #include "engine/events/session_reporter.h"
+#include "engine/order_trial.h"
 #include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/asset_table.h"
@@ -139,6 +140,11 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
       return {.rows = 1};
     case kTransfers:
       return QueryTransfers(codec.getOrigClientOrderIdAsStringView(), after, rows);
+    case kTestOrder:
+      codec.skipOrigClientOrderId();
+      return {.reason = TryOrder(parts_, parties.account,
+                                 std::as_bytes(std::span(codec.buffer(), codec.bufferLength()))
+                                     .subspan(codec.sbePosition()))};
     default:
       return kind == kPositions && parts_.perpetuals.is_open()
                  ? parts_.perpetuals.reporter().QueryPositions(parties.account)

@@ -25,6 +25,7 @@ enum class QueryKind : std::uint8_t {
   kTimeline = 16,     // afterOrderId is the place of the last row
   kReceipt = 17,      // of the withdrawal in orderId, or of the deposit in origClientOrderId
   kAccountList = 18,  // afterOrderId counts the accounts to skip; orderId 1: only disabled ones
+  kTestOrder = 19,    // carries the account, and is followed by a NewOrder
 };
 
 }  // namespace lockstep

@@ -2,6 +2,9 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "testing/binance_api/gateway_fixture.h"
 
@@ -265,6 +268,29 @@ TEST(BinanceOrders, TestPlacesNothing) {
                 .body,
             R"({"code":-1013,"msg":"Filter failure: NOTIONAL"})");
   EXPECT_EQ(fixture.Signed(kGet, "/api/v3/openOrders", "", fixture.maker).body, "[]");
+}
+
+TEST(BinanceOrders, TestGetsTheErrorOfTheOrderButNeedsNoFunds) {
+  BinanceFixture fixture;
+  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "1", "100", "&newClientOrderId=taken"),
+                 fixture.maker);
+  fixture.Signed(kPost, kOrder, LimitParameters("BUY", "0.5", "100"), fixture.taker);
+  const auto send = [&](std::string_view path, const std::string& order) {
+    return fixture.Signed(kPost, path, order, fixture.maker).body;
+  };
+  const std::string buy = "symbol=BTCUSDT&side=BUY&";
+  for (const auto& [order, error] : std::vector<std::pair<std::string, std::string>>{
+           {buy + "type=MARKET&quantity=0.00001", "NOTIONAL"},
+           {buy + "type=LIMIT_MAKER&quantity=1&price=100", "immediately match"},
+           {buy + "type=STOP_LOSS&quantity=1&stopPrice=90", "trigger immediately"},
+           {buy + "type=LIMIT&timeInForce=GTC&quantity=1&pegPriceType=PRIMARY_PEG", "liquidity"},
+           {LimitParameters("BUY", "1", "90", "&newClientOrderId=taken"), "Duplicate"}}) {
+    EXPECT_TRUE(send("/api/v3/order/test", order).contains(error)) << order;
+    EXPECT_EQ(send("/api/v3/order/test", order), send(kOrder, order));
+  }
+  const std::string too_large = LimitParameters("BUY", "9000", "400");
+  EXPECT_TRUE(send(kOrder, too_large).contains("insufficient balance"));
+  EXPECT_EQ(send("/api/v3/order/test", too_large), "{}");
 }
 
 TEST(BinanceOrders, GeneratedClientOrderIdsDiffer) {

@@ -5,7 +5,7 @@ import pathlib
 import pytest
 from exchange import Exchange, wait_until
 from futures import Market
-from rest import now_ms
+from rest import Rest, now_ms
 
 ORDER = "/fapi/v1/order"
 ALGO = "/fapi/v1/algoOrder"
@@ -168,10 +168,51 @@ def test_a_countdown_covers_only_its_contract(market):
     ({"timeInForce": "GTD", "price": 59_000, "goodTillDate": 1}, -5040),
     ({"price": 59_000, "goodTillDate": 4_000_000_000_000}, -1106),
     ({"price": 600_000}, -4016),
+    ({"side": "SELL", "price": 6_000}, -4024),
+    ({"price": 59_000, "quantity": "5" + "0" * 15}, -4005),
+    ({"price": 59_000, "reduceOnly": True}, -2022),
+    ({"price": 59_000, "positionSide": "LONG"}, -4061),
+    ({"price": 59_000, "quantity": 1000}, -2027),
+    ({"priceMatch": "OPPONENT"}, -5041),
 ])
 def test_order_and_order_test_refuse_the_same(market, fields, code):
     order = {"side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": 0.01} | fields
     assert [code_of(market.taker, "POST", path, **order) for path in (ORDER, ORDER + "/test")] == [code, code]
+
+
+@pytest.fixture
+def strict_market(market):
+    """The band is 5 % around the mark on both sides, and the min notional is 100."""
+    def set_filters(min_notional, *multipliers):
+        names = ("bidMultiplierUp", "bidMultiplierDown", "askMultiplierUp", "askMultiplierDown")
+        operator = Rest(market.exchange.address, market.exchange.keys["admin"])
+        operator.signed("PUT", "/admin/v1/symbol/filters", symbol="BTCUSDT.P", minNotional=min_notional, **dict(zip(names, multipliers, strict=True)))
+
+    set_filters(100, "1.05", "0.95", "1.05", "0.95")
+    yield market
+    set_filters(0, "1.15", "0", "0", "0.85")
+
+
+def test_a_band_error_says_where_the_price_is(strict_market):
+    for side, resting in (("BUY", 59_000), ("SELL", 61_000)):
+        order = {"side": side, "type": "LIMIT", "timeInForce": "GTC", "quantity": 0.01}
+        changed = {"side": side, "quantity": 0.01, "orderId": limit(strict_market.taker, side, resting)["orderId"]}
+        for price, code in ((66_000, -4016), (54_000, -4024)):
+            requests = (("POST", ORDER, order), ("POST", ORDER + "/test", order), ("PUT", ORDER, changed))
+            assert [code_of(strict_market.taker, method, path, **fields, price=price) for method, path, fields in requests] == [code] * 3, (side, price)
+
+
+def test_order_test_knows_the_book_and_the_account_but_needs_no_margin(strict_market):
+    taker = strict_market.taker
+    strict_market.quote("SELL", 60_100)
+    limit(taker, "BUY", 59_000, newClientOrderId="taken")
+    bid = {"side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": 0.01, "price": 59_000}
+    for order, code in (({"side": "BUY", "type": "MARKET", "quantity": 0.001}, -4164), (bid | {"timeInForce": "GTX", "price": 60_100}, -5022),
+                        (bid | {"newClientOrderId": "taken"}, -4116)):
+        assert [code_of(taker, "POST", path, **order) for path in (ORDER + "/test", ORDER)] == [code, code]
+    taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=1)
+    assert [code_of(taker, "POST", path, **bid | {"quantity": 5}) for path in (ORDER + "/test", ORDER)] == [None, -2019]
+    taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=20)
 
 
 def test_refusals_of_conditional_orders(market):

@@ -68,6 +68,7 @@ class PerpetualOrders final : public PerpetualHooks {
   [[nodiscard]] bool ExpireOrders(std::uint32_t max_orders);
   [[nodiscard]] MatchSimulator& simulator() { return simulator_; }
   [[nodiscard]] SurplusOrders& surplus() { return surplus_; }
+  [[nodiscard]] const PerpetualChecks& checks() const { return checks_; }
 
   // ---- PerpetualHooks; the large ones stay out of line, to keep the spot matching loop small ----
 

@@ -2,12 +2,21 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 #include <utility>
 
+#include "base/assert.h"
+#include "base/counter.h"
 #include "base/hex.h"
 #include "base/limits.h"
+#include "base/strong_id.h"
 #include "gateway/api/command_outcome.h"
+#include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
+#include "gateway/gateway_counters.h"
+#include "gateway/ingress_adapter.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AddressReport.h"
@@ -28,9 +37,14 @@
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/contracts.h"
+#include "protocol/custody.h"
 #include "protocol/entry.h"
+#include "protocol/query_kind.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
 #include "protocol/symbol_parts.h"
+#include "protocol/text/migration_state.h"
+#include "protocol/timeline/timeline.h"
 #include "protocol/trailing_record.h"
 
 namespace lockstep {
@@ -156,7 +170,10 @@ bool EngineQueries::Submit(AccountId account, const QueryFields& fields, std::in
   query.kind(static_cast<std::uint8_t>(fields.kind)).symbol(fields.symbol.value());
   query.orderId(fields.order_id).afterOrderId(fields.after_order_id);
   query.putOrigClientOrderId(fields.name);
-  const auto bytes = std::span(buffer).first(kMessageHeaderBytes + query.encodedLength());
+  const std::size_t query_bytes = kMessageHeaderBytes + query.encodedLength();
+  LOCKSTEP_ASSERT(query_bytes + fields.trailer.size() <= buffer.size());
+  const auto bytes = std::span(buffer).first(query_bytes + fields.trailer.size());
+  std::ranges::copy(fields.trailer, bytes.subspan(query_bytes).begin());
   if (pending_.size() >= kMaxInFlight ||
       !ingress_.SubmitQuery(bytes, {session_, account}, received_ns)) {
     Count(counters_.back_pressured);
@@ -179,6 +196,12 @@ bool EngineQueries::QueryOrder(AccountId account, SymbolId symbol, const OrderId
                  .order_id = order.order_id.value(),
                  .name = order.client_order_id},
                 received_ns, std::move(done));
+}
+
+bool EngineQueries::TestOrder(AccountId account, std::span<const std::byte> order,
+                              std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kTestOrder, .trailer = order}, received_ns,
+                std::move(done));
 }
 
 bool EngineQueries::QueryAccount(AccountId account, std::int64_t received_ns, Done done) {

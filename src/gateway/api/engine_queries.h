@@ -204,6 +204,9 @@ class EngineQueries final : public EgressSession {
   // Sets `order`.
   [[nodiscard]] bool QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
                                 std::int64_t received_ns, Done done);
+  // Sets `reason` to what the engine would reject the encoded NewOrder with now.
+  [[nodiscard]] bool TestOrder(AccountId account, std::span<const std::byte> order,
+                               std::int64_t received_ns, Done done);
   // Sets `account_status`.
   [[nodiscard]] bool QueryAccount(AccountId account, std::int64_t received_ns, Done done);
   // Sets `accounts`, `rows` and `more`: see engine/account_queries.h.
@@ -248,6 +251,7 @@ class EngineQueries final : public EgressSession {
     std::uint64_t order_id = 0;
     std::uint64_t after_order_id = 0;
     std::string_view name = {};
+    std::span<const std::byte> trailer = {};  // follows the message
   };
   [[nodiscard]] bool Submit(AccountId account, const QueryFields& fields, std::int64_t received_ns,
                             Done done);

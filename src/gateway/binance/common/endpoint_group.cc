@@ -1,9 +1,24 @@
 #include "gateway/binance/common/endpoint_group.h"
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
+#include <utility>
 
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
+#include "gateway/binance/common/order_request.h"
+#include "history/api/history.h"
+#include "lockstep_sbe/RejectReason.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
@@ -13,6 +28,21 @@ ApiResponse MissingFundsResponse(const ReferenceData& reference, const MissingFu
   response.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
                      R"(","units":)" + std::to_string(missing.units) + "}";
   return response;
+}
+
+void EndpointGroup::TestOrder(const ApiCall& call, const PlaceRequest& request,
+                              std::function<void(sbe::RejectReason::Value)> then) {
+  using Reason = sbe::RejectReason;
+  auto respond = [then = std::move(then)](const QueryResponse& response) {
+    const bool lacks_funds = response.reason == Reason::INSUFFICIENT_BALANCE ||
+                             response.reason == Reason::MARGIN_INSUFFICIENT;
+    then(lacks_funds ? Reason::NONE : response.reason);
+  };
+  const CommandBytes order = CommandBytes::Place(request, call.identity.request_id);
+  if (!queries_.TestOrder(call.identity.account, order.bytes(), call.received_ns,
+                          std::move(respond))) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
 }
 
 void EndpointGroup::RespondWithTrades(const ApiCall& call, ParameterReader& reader, int max_hours,

@@ -76,6 +76,11 @@ class EndpointGroup {
     }
   }
 
+  // Lets the engine check the order without placing it. Calls `then` with the reason for which the
+  // order would be rejected, or NONE. A lack of funds or margin is no reason, as on Binance.
+  void TestOrder(const ApiCall& call, const PlaceRequest& request,
+                 std::function<void(sbe::RejectReason::Value)> then);
+
   // Reads symbol, orderId and a range of at most `max_hours`, and responds with the account's
   // trades.
   void RespondWithTrades(const ApiCall& call, ParameterReader& reader, int max_hours,

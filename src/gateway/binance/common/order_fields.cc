@@ -1,9 +1,18 @@
 #include "gateway/binance/common/order_fields.h"
 
+#include <cstdint>
+#include <string>
+#include <string_view>
 #include <utility>
 
+#include "base/limits.h"
+#include "base/strong_id.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/generated_order_id.h"
+#include "gateway/binance/common/order_request.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
@@ -45,6 +54,9 @@ std::int64_t ReadAmount(ParameterReader& reader, std::string_view name, int scal
   const auto value = reader.Decimal(name, scale, filter);
   if (value == 0) {
     reader.Fail(filter == kPriceFilter ? ErrorKind::kInvalidPrice : ErrorKind::kInvalidQuantity);
+  } else if (filter == kLotSize && value > limits::kMaxAmount) {
+    // The engine's reason for this quantity is also its reason for a quantity of 0.
+    reader.Fail(ErrorKind::kFilterFailure, filter);
   }
   return value.value_or(0);
 }

@@ -2,10 +2,21 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
+
+#include "base/int128.h"
+#include "base/limits.h"
+#include "base/power_of_ten.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "protocol/contracts.h"
+#include "protocol/reference_data.h"
 
 namespace lockstep {
 namespace {
@@ -36,7 +47,8 @@ constexpr std::array kRows = std::to_array<Row>({
     {Reason::NOTHING_TO_CHANGE, -5027, "No need to modify the order."},
     {Reason::QUANTITY_TOO_LARGE, -4005, "Quantity greater than max quantity."},
     {Reason::QUANTITY_NOT_ON_LOT, -4023, "Qty not increased by step size."},
-    {Reason::PRICE_OUTSIDE_BAND, -4024, "Limit price can't be lower than the price band."},
+    {Reason::PRICE_OUTSIDE_BAND, -4131,
+     "The order's price does not meet the PERCENT_PRICE filter limit."},
     {Reason::INVALID_LEVERAGE, -4028, "Leverage is not valid"},
     {Reason::HAS_OPEN_ORDERS, -4047, "Margin type cannot be changed if there exists open orders."},
     {Reason::HAS_HOLDING, -4048, "Margin type cannot be changed if there exists position."},
@@ -110,6 +122,28 @@ ApiError FuturesError(Reason::Value reason, RejectedAction action) {
     error = FindError(kRows, reason);
   }
   return error ? std::move(*error) : MakeError(reason, cancels ? action : RejectedAction::kPlace);
+}
+
+ApiError BandError(const SymbolInfo& contract, const PricedOrder& order, std::int64_t mark) {
+  if (order.is_market) {
+    return FuturesError(
+        -4131, "The counterparty's best price does not meet the PERCENT_PRICE filter limit.");
+  }
+  const FilterInfo& filters = contract.filters;
+  const bool is_buy = order.side == sbe::Side::BUY;
+  const Int128 up = is_buy ? filters.bid_multiplier_up_ppm : filters.ask_multiplier_up_ppm;
+  const Int128 down = is_buy ? filters.bid_multiplier_down_ppm : filters.ask_multiplier_down_ppm;
+  bool is_above = up != 0;
+  if (up != 0 && down != 0) {
+    if (order.price_ticks == 0 || mark == 0) {
+      return FuturesError(Reason::PRICE_OUTSIDE_BAND, RejectedAction::kPlace);
+    }
+    // The mark may have moved since the engine's check, so compare with the middle of the band.
+    const Int128 mark_ticks = mark / PowerOfTen(kContractScale - contract.price_scale);
+    is_above = Int128{order.price_ticks} * limits::kPpm * 2 > mark_ticks * (up + down);
+  }
+  return is_above ? FuturesError(-4016, "Limit price can't be higher than the price band.")
+                  : FuturesError(-4024, "Limit price can't be lower than the price band.");
 }
 
 ApiResponse FuturesFailure(const CommandOutcome& outcome, RejectedAction action) {

@@ -3,14 +3,20 @@
 #include <cstdint>
 #include <string_view>
 
+#include "base/strong_id.h"
 #include "base/time_units.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
-#include "gateway/binance/common/order_filters.h"
+#include "gateway/binance/common/order_request.h"
 #include "gateway/binance/futures/algo_enum_names.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/order_option_names.h"
 #include "protocol/contracts.h"
+#include "protocol/order_attributes.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
@@ -28,6 +34,13 @@ void RequireNewRules(ParameterReader& reader) {
 
 bool HasLimit(const PlaceRequest& request) {
   return request.type == sbe::OrderType::LIMIT || HasLimitPrice(request.type);
+}
+
+// Returns whether the order can only reduce a position.
+bool OnlyReduces(const PlaceRequest& request) {
+  const auto closed =
+      request.side == sbe::Side::BUY ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG;
+  return request.attributes.reduce_only != 0 || request.attributes.holding_side == closed;
 }
 
 // Returns the date in seconds.
@@ -64,7 +77,7 @@ void ReadTimeInForce(ParameterReader& reader, std::int64_t received_ns, PlaceReq
     attributes.expires_s = ReadGoodTillDate(reader, received_ns);
   } else if (text == "GTE_GTC" && is_conditional) {
     // A stop that may open a position has none to end with, and is GTC.
-    const bool reduces = IsReducing(request) || reader.Boolean("closePosition").value_or(false);
+    const bool reduces = OnlyReduces(request) || reader.Boolean("closePosition").value_or(false);
     attributes.ends_with_position = reduces && reader.rules() >= kRulesOfContractOrders ? 1 : 0;
   } else if (HasLimit(request)) {
     reader.Fail(ErrorKind::kInvalidTimeInForce);

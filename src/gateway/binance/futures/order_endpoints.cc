@@ -5,15 +5,21 @@
 #include <string>
 #include <string_view>
 
-#include "base/int128.h"
-#include "base/limits.h"
-#include "base/power_of_ten.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/order_fields.h"
-#include "gateway/binance/common/order_filters.h"
+#include "gateway/binance/common/order_request.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_order_json.h"
 #include "gateway/binance/futures/futures_order_parameters.h"
+#include "history/api/history.h"
+#include "protocol/contracts.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -31,31 +37,14 @@ auto FuturesOrderWriter(const ReferenceData& reference) {
   };
 }
 
-bool WasRejectedFor(const CommandOutcome& outcome, sbe::RejectReason::Value reason) {
-  return outcome.WasRejected() && outcome.rejects.back() == reason;
+PricedOrder PricedOrderOf(const PlaceRequest& request) {
+  return {.side = request.side,
+          .price_ticks = request.price,
+          .is_market = request.type == sbe::OrderType::MARKET};
 }
 
-// The engine has one reject reason for all prices outside the band, but Binance has three errors.
-ApiError BandError(sbe::OrderType::Value type, sbe::Side::Value side) {
-  if (type == sbe::OrderType::MARKET) {
-    return FuturesError(
-        -4131, "The counterparty's best price does not meet the PERCENT_PRICE filter limit.");
-  }
-  return side == sbe::Side::BUY
-             ? FuturesError(-4016, "Limit price can't be higher than the price band.")
-             : FuturesError(sbe::RejectReason::PRICE_OUTSIDE_BAND, RejectedAction::kPlace);
-}
-
-// The engine's check of a limit price. `mark` is 0 until the first MarkPrice event.
-bool IsOutsideBand(const PlaceRequest& request, std::int64_t mark) {
-  const FilterInfo& filters = request.symbol->filters;
-  const bool is_buy = request.side == sbe::Side::BUY;
-  const Int128 up = is_buy ? filters.bid_multiplier_up_ppm : filters.ask_multiplier_up_ppm;
-  const Int128 down = is_buy ? filters.bid_multiplier_down_ppm : filters.ask_multiplier_down_ppm;
-  const std::int64_t mark_ticks = mark / PowerOfTen(kContractScale - request.symbol->price_scale);
-  const Int128 price = Int128{request.price} * limits::kPpm;
-  return price != 0 && mark != 0 &&
-         ((up != 0 && price > mark_ticks * up) || price < mark_ticks * down);
+bool WasOutsideBand(const CommandOutcome& outcome) {
+  return outcome.WasRejected() && outcome.rejects.back() == sbe::RejectReason::PRICE_OUTSIDE_BAND;
 }
 
 }  // namespace
@@ -77,11 +66,11 @@ void FuturesOrderEndpoints::PlaceAlgo(const ApiCall& call, ParameterReader& read
 void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& request) {
   SubmitOrders(
       call, request.symbol->id, CommandBytes::Place(request, call.identity.request_id), 1,
-      [symbol = request.symbol, type = request.type, side = request.side,
+      [this, symbol = request.symbol, priced = PricedOrderOf(request),
        rejects_unfilled = state_.rejects_unfilled_fok,
        microseconds = call.microseconds](const CommandOutcome& outcome) {
-        if (WasRejectedFor(outcome, sbe::RejectReason::PRICE_OUTSIDE_BAND)) {
-          return ErrorResponse(BandError(type, side));
+        if (WasOutsideBand(outcome)) {
+          return ErrorResponse(BandError(*symbol, priced, state_.MarkOf(symbol->id).mark));
         }
         if (rejects_unfilled && outcome.placed &&
             (outcome.placed->end_reason == sbe::EndReason::FILL_OR_KILL ||
@@ -101,13 +90,16 @@ void FuturesOrderEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  if (const auto reason = FindFilterFailure(request); reason != sbe::RejectReason::NONE) {
-    call.Reject(FuturesError(reason, RejectedAction::kPlace));
-  } else if (IsOutsideBand(request, state_.MarkOf(request.symbol->id).mark)) {
-    call.Reject(BandError(request.type, request.side));
-  } else {
-    call.reply->Send({.body = "{}"});
-  }
+  TestOrder(call, request,
+            [this, call, symbol = request.symbol,
+             priced = PricedOrderOf(request)](sbe::RejectReason::Value reason) {
+              if (reason == sbe::RejectReason::NONE) {
+                return call.reply->Send({.body = "{}"});
+              }
+              call.Reject(reason == sbe::RejectReason::PRICE_OUTSIDE_BAND
+                              ? BandError(*symbol, priced, state_.MarkOf(symbol->id).mark)
+                              : FuturesError(reason, RejectedAction::kPlace));
+            });
 }
 
 void FuturesOrderEndpoints::Modify(const ApiCall& call, ParameterReader& reader) {
@@ -118,10 +110,11 @@ void FuturesOrderEndpoints::Modify(const ApiCall& call, ParameterReader& reader)
   }
   submitter_.Submit(
       call, request.symbol->id, CommandBytes::Replace(request, call.identity.request_id),
-      [symbol = request.symbol, side = request.side, modify_id,
+      [this, symbol = request.symbol, modify_id,
+       priced = PricedOrder{.side = request.side, .price_ticks = request.price},
        microseconds = call.microseconds](const CommandOutcome& outcome) {
-        if (WasRejectedFor(outcome, sbe::RejectReason::PRICE_OUTSIDE_BAND)) {
-          return ErrorResponse(BandError(sbe::OrderType::LIMIT, side));
+        if (WasOutsideBand(outcome)) {
+          return ErrorResponse(BandError(*symbol, priced, state_.MarkOf(symbol->id).mark));
         }
         if (!outcome.amended && outcome.cancelled.empty()) {
           return FuturesFailure(outcome, RejectedAction::kAmend);

@@ -1,17 +1,26 @@
 #include "gateway/binance/spot/trade_endpoints.h"
 
 #include <cstdint>
+#include <functional>
 #include <string_view>
 #include <utility>
 
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
-#include "gateway/binance/common/order_filters.h"
+#include "gateway/binance/common/order_request.h"
 #include "gateway/binance/spot/cancel_all_response.h"
 #include "gateway/binance/spot/commission.h"
 #include "gateway/binance/spot/order_parameters.h"
 #include "gateway/binance/spot/order_responses.h"
 #include "protocol/rules.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -41,17 +50,18 @@ void TradeEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  if (const auto error = CheckFilters(request)) {
-    call.Reject(*error);
-    return;
-  }
-  if (!with_commission) {
-    call.reply->Send({.status = 200, .body = "{}"});
-    return;
-  }
-  RespondWithProfile(
-      call, [symbol = request.symbol](JsonWriter& json, const AccountProfileInfo& profile) {
-        WriteOrderCommission(json, *symbol, profile);
+  TestOrder(
+      call, request,
+      [this, call, with_commission, symbol = request.symbol](sbe::RejectReason::Value reason) {
+        if (reason != sbe::RejectReason::NONE) {
+          return call.Reject(MakeError(reason, RejectedAction::kPlace));
+        }
+        if (!with_commission) {
+          return call.reply->Send({.body = "{}"});
+        }
+        RespondWithProfile(call, [symbol](JsonWriter& json, const AccountProfileInfo& profile) {
+          WriteOrderCommission(json, *symbol, profile);
+        });
       });
 }
 
