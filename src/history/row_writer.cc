@@ -1,11 +1,23 @@
 #include "history/row_writer.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <span>
 #include <string>
+#include <utility>
 
+#include "base/status.h"
+#include "base/strong_id.h"
+#include "base/time_units.h"
+#include "history/api/history.h"
+#include "history/api/unwritten_orders.h"
+#include "history/folds/manual_payments.h"
 #include "history/folds/payment_rows.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
+#include "history/store/row_batch.h"
+#include "history/store/store.h"
 #include "history/trailing_stop_repair.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"
@@ -96,6 +108,7 @@ Status RowWriter::Load() {
   stored_position_ = log_position;
   Status loaded = completeness_.Load(store_);
   loaded = loaded.ok() ? RepairTrailingStops(store_, stored_position_) : loaded;
+  loaded = loaded.ok() ? AddMissingManualPayments(store_, stored_position_) : loaded;
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
   loaded = loaded.ok() ? ledger_.Load(store_) : loaded;
   loaded = loaded.ok() ? imports_.Load() : loaded;
@@ -298,6 +311,7 @@ void RowWriter::FinishBatch() {
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
   rows_.Put(LogPositionKey(), value);
   rows_.Put(RepairedPositionKey(), value);
+  rows_.Put(ManualPaymentsPositionKey(), value);
   completeness_.Mark(rows_);
   rows_.Sort();
   if (exports_.ListChanges(folded_position_, rows_)) {

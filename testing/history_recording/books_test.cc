@@ -18,13 +18,17 @@
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/api/history.h"
+#include "history/folds/manual_payments.h"
 #include "history/history_recorder.h"
+#include "history/store/keys.h"
+#include "history/store/store.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Posting.h"
 #include "protocol/custody.h"
 #include "testing/history_recording/history_comparison.h"
 #include "testing/history_recording/history_market.h"
 #include "testing/history_recording/recording_fixture.h"
+#include "testing/support/commands.h"
 #include "testing/support/write_event.h"
 
 namespace lockstep {
@@ -284,6 +288,44 @@ TEST_F(BooksTest, TransfersAreListedByOwnerAndDirection) {
               ElementsAre(8, 7));
   EXPECT_THAT(Amounts({.account = AccountId(1), .kind = PaymentKind::FROM_FUTURES}),
               ElementsAre(9));
+}
+
+TEST_F(BooksTest, ManualPaymentsAreListedEvenIfAnEarlierBuildHasRecordedThem) {
+  Begin(Options());
+  // Two of the entry's commands differ only in their source.
+  market_.Apply(std::vector<testing::Command>{
+      Bytes(testing::AdjustBalance{.target = 1, .asset = 2, .amount = 7, .source = 5, .number = 1}),
+      Bytes(testing::AdjustBalance{.target = 1, .asset = 2, .amount = 7, .source = 6, .number = 1}),
+      Bytes(testing::AdjustBalance{
+          .target = 1, .asset = 2, .amount = 9, .source = 6, .number = 2, .withdraw = true})});
+  Trade(20);
+  const PaymentQuery deposits{.account = AccountId(1), .kind = PaymentKind::DEPOSIT};
+  const PaymentQuery withdrawals{.account = AccountId(1), .kind = PaymentKind::WITHDRAWAL};
+  EXPECT_THAT(Amounts(deposits), ElementsAre(7, 7, 1'000'000'000'000'000, 1'000'000'000'000'000));
+  EXPECT_THAT(Amounts(withdrawals), ElementsAre(9));
+  std::vector<Payment> recorded;
+  Read(*recorder_, [&](const BooksView& books) { recorded = books.Payments(deposits); });
+  recorder_.reset();
+
+  {
+    const auto store = HistoryStore::Open(Options().directory);
+    ASSERT_TRUE(store);
+    std::vector<HistoryKey> keys = {ManualPaymentsPositionKey()};
+    HistoryCursor payments(**store, HistoryKey(HistoryTable::kPayments));
+    for (bool more = payments.SeekToFirst(); more; more = payments.Next()) {
+      keys.push_back(HistoryKey::FromBytes(payments.key()));
+    }
+    for (const HistoryKey& key : keys) {
+      ASSERT_TRUE((*store)->Erase(key).ok());
+    }
+  }
+  HistoryMarket restarted(71);
+  const auto recorder = Open(restarted);
+  restarted.Replay(market_.entries());
+  Read(*recorder, [&](const BooksView& books) {
+    EXPECT_TRUE(books.Payments(deposits) == recorded);
+    EXPECT_EQ(books.Payments(withdrawals).size(), 1U);
+  });
 }
 
 }  // namespace

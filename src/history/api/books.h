@@ -84,6 +84,10 @@ struct TrialBalanceLine {
   [[nodiscard]] Int128 closing() const { return opening + credits - debits; }
 };
 
+// A manual payment is an operator's direct credit or debit. History lists it among the deposits or
+// the withdrawals, with an id that the engine never assigns.
+inline constexpr std::uint64_t kFirstManualPaymentId = std::uint64_t{1} << 62U;
+
 struct PaymentQuery {
   AccountId account;
   sbe::PaymentKind::Value kind = sbe::PaymentKind::NONE;

@@ -8,7 +8,12 @@
 
 #include "base/power_of_ten.h"
 #include "base/strong_id.h"
+#include "history/api/books.h"
+#include "history/blocks/ledger_chunk.h"
+#include "history/folds/manual_payments.h"
 #include "history/records/history_records.h"
+#include "history/store/keys.h"
+#include "history/store/row_batch.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/EventHeader.h"
 #include "lockstep_sbe/ExecType.h"
@@ -22,6 +27,7 @@
 #include "lockstep_sbe/Side.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
@@ -168,7 +174,14 @@ void LedgerFold::OnPosting(std::span<const std::byte> event, RowBatch& rows) {
   entry.note = posting.getNoteAsStringView();
   entry.Add({posting.reason(), posting.counterBook(), posting.asset(), posting.amount(),
              posting.balance()});
-  Book(entry, rows);
+  PutManualPayment({.id = Book(entry, rows),
+                    .book = posting.book(),
+                    .reason = posting.reason(),
+                    .asset = AssetId(posting.asset()),
+                    .symbol = {},
+                    .amount = posting.amount(),
+                    .note = {}},
+                   rows);
 }
 
 void LedgerFold::BookTrade(RowBatch& rows) {
@@ -182,10 +195,10 @@ void LedgerFold::BookTrade(RowBatch& rows) {
   Book(taker_, rows);
 }
 
-void LedgerFold::Book(LedgerEntry& entry, RowBatch& rows) {
+LedgerRowId LedgerFold::Book(LedgerEntry& entry, RowBatch& rows) {
   const auto legs = entry.legs();
   if (legs.empty()) {
-    return;
+    return {};
   }
   for (std::size_t later = 1; later < legs.size(); ++later) {
     RewindBalances(legs.first(later), legs[later]);
@@ -199,6 +212,7 @@ void LedgerFold::Book(LedgerEntry& entry, RowBatch& rows) {
     chunk.BeginNext();
   }
   chunk.Add(entry);
+  return chunk.last_row();
 }
 
 void LedgerFold::Finish(RowBatch& rows) {

@@ -54,7 +54,8 @@ class LedgerFold {
   [[nodiscard]] const SymbolInfo* BookedSymbol(const sbe::EventHeader& header);
   void BookTrade(RowBatch& rows);
   // Expects the balances after the whole entry, and changes them to the balance after each leg.
-  void Book(LedgerEntry& entry, RowBatch& rows);
+  // Returns the id of the last row, if the entry has one.
+  LedgerRowId Book(LedgerEntry& entry, RowBatch& rows);
 
   ReferenceData reference_;
   const SymbolInfo* last_symbol_ = nullptr;

@@ -7,9 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "base/status.h"
+#include "history/api/books.h"
 #include "history/api/history.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
+#include "history/store/row_batch.h"
+#include "history/store/store.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 #include "lockstep_sbe/PaymentKind.h"
@@ -25,7 +29,8 @@ HistoryKey PaymentsPrefix(std::uint64_t owner, std::uint8_t kind) {
   return HistoryKey(HistoryTable::kPayments).Put64(owner).Put8(kind);
 }
 
-// `command_index` separates the wallet transfers of one log entry, which share their id.
+}  // namespace
+
 void PutPaymentRow(const Payment& payment, std::uint32_t command_index, RowBatch& rows) {
   std::string value;
   EncodeStoredPayment(payment, value);
@@ -36,8 +41,6 @@ void PutPaymentRow(const Payment& payment, std::uint32_t command_index, RowBatch
                .Put32(command_index),
            value);
 }
-
-}  // namespace
 
 void PutPaymentReport(std::span<const std::byte> event, RowBatch& rows) {
   PutPaymentRow(DecodePayment(event), 0, rows);
