@@ -359,9 +359,31 @@ test("the verifier rejects every other kind of forgery", () => {
   assert.equal(verifyLeaf(leaf, proof.time + 1, anna.id, proof), "otherTime");
 });
 
+test("the operator's manual credits and debits are in the histories", async () => {
+  const payment = { accountId: String(anna.id), asset: "USDT", source: "70" };
+  await exchange.as("admin", "POST", "/admin/v1/deposit", { ...payment, amount: "12", number: "1" });
+  await exchange.as("admin", "POST", "/admin/v1/withdrawal", { ...payment, amount: "7", number: "2" });
+  await showView(page, "history");
+  await expectText(page, "#deposits tbody tr", /12\.00 USDT\s+Booked by the operator/);
+  await expectText(page, "#withdrawals tbody tr", /7\.00 USDT.*Booked by the operator.*Completed/s);
+});
+
+test("the login dialog takes a recovery code, on a keyboard with letters", async () => {
+  const other = await openPage(browser, exchange.address, browserErrors, { locale: "en-GB" });
+  await other.click("nav .login");
+  await other.fill("[name=name]", "anna");
+  await other.fill("[name=password]", PASSWORD);
+  await other.click("#password-form [type=submit]");
+  assert.equal(await other.getAttribute("[name=code]", "inputmode"), null);
+  await other.fill("[name=code]", (recoveryCodes.pop() ?? "").toLowerCase().replace(/^.{8}/, "$& "));
+  await other.click("#password-form [type=submit]");
+  await other.waitForSelector("dialog", { state: "detached" });
+  await other.close();
+});
+
 test("the authenticator can be removed", async () => {
   await showView(page, "security");
-  await expectText(page, "[data-fact=codesLeft]", /9/);
+  await expectText(page, "[data-fact=codesLeft]", /8/);
   await page.click("summary");
   await page.fill("[name=password]", PASSWORD);
   await page.fill("[name=code]", recoveryCodes.pop() ?? "");

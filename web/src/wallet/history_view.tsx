@@ -20,6 +20,8 @@ interface Payment extends Destination {
   coin: string;
   amount: string;
   txId?: string;
+  /** 1: the operator has booked it directly. */
+  transferType: number;
 }
 
 interface Deposit extends Payment {
@@ -50,7 +52,7 @@ const WITHDRAWAL_STATES: Record<number, { text: TextKey; colour: string; isOpen?
 };
 
 const ROUTE_COLUMNS: Column<Payment>[] = [
-  ["network", (row) => row.network],
+  ["network", (row) => (row.transferType === 1 ? tw("manualPayment") : row.network)],
   ["address", (row) => formatAddress(row) || "–", "long"],
   ["txId", (row) => row.txId || "–", "long"],
 ];

@@ -149,6 +149,7 @@ export const tw = defineTexts({
   older: ["Older", "下一页"],
   awaitingApproval: ["Awaiting approval", "待审核"],
   processing: ["Processing", "处理中"],
+  manualPayment: ["Booked by the operator", "运营方手动记账"],
   completed: ["Completed", "已完成"],
   cancelled: ["Cancelled", "已取消"],
   rejected: ["Rejected, refunded", "已拒绝并退回"],
