@@ -18,6 +18,7 @@ tags:
   - {name: wallet, description: 'Deposits, withdrawals, sub-accounts and statements.'}
   - {name: market, description: 'Public market data.'}
   - {name: start, description: 'Endpoints that clients call at startup with their default settings.'}
+  - {name: absent, description: 'Products that the exchange does not have, and that accounting tools read. Any parameter is accepted.'}
   - {name: operation, description: 'For operators.'}
 paths:
   /api/v3/order:
@@ -148,7 +149,7 @@ paths:
     post:
       operationId: testOrder
       tags: [orders]
-      summary: Validate an order's parameters and the symbol's filters without placing the order.
+      summary: Run all checks of an order, except for its funds, without placing the order.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1519,6 +1520,81 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/account/info:
+    get:
+      operationId: accountInfo
+      tags: [account]
+      summary: The account's fee tier, and the products that it can use.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AccountInfo'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/account/status:
+    get:
+      operationId: accountStatus
+      tags: [account]
+      summary: Whether the operator has frozen the account.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AccountStatus'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v3/asset/getUserAsset:
+    post:
+      operationId: userAssets
+      tags: [account]
+      summary: The spot balances that are not 0. Needs only READ.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: asset
+          in: query
+          schema: {type: string}
+        - name: needBtcValuation
+          in: query
+          schema: {const: false}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/UserAsset'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /sapi/v1/asset/assetDetail:
     get:
       operationId: assetDetail
@@ -1733,11 +1809,42 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/deposit/address/list:
+    get:
+      operationId: depositAddresses
+      tags: [wallet]
+      summary: A list with the account's deposit address. The first request assigns it.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: coin
+          in: query
+          required: true
+          schema: {type: string}
+        - name: network
+          in: query
+          description: 'Default: the coin''s first network.'
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ListedDepositAddress'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /sapi/v1/capital/deposit/hisrec:
     get:
       operationId: deposits
       tags: [wallet]
-      summary: The account's deposits, newest first.
+      summary: The account's deposits and the operator's manual credits, newest first.
       x-weight: 10
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1759,6 +1866,14 @@ paths:
           schema: {type: integer, format: int64}
         - name: txId
           in: query
+          schema: {type: string}
+        - name: includeSource
+          in: query
+          description: 'Adds an empty sourceAddress.'
+          schema: {type: boolean}
+        - name: cluster
+          in: query
+          description: 'Only the payments on this cluster. Default: the custody cluster; at an edge, all clusters.'
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
@@ -1810,6 +1925,14 @@ paths:
         - name: walletType
           in: query
           schema: {const: 0}
+        - name: name
+          in: query
+          description: 'Has no effect, because addresses have no names.'
+          schema: {type: string}
+        - name: transactionFeeFlag
+          in: query
+          description: 'Has no effect, because every withdrawal goes through its network.'
+          schema: {type: boolean}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
@@ -1856,7 +1979,7 @@ paths:
     get:
       operationId: withdrawals
       tags: [wallet]
-      summary: The account's withdrawals, newest first.
+      summary: The account's withdrawals and the operator's manual debits, newest first.
       x-weight: 10
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1882,6 +2005,10 @@ paths:
         - name: idList
           in: query
           description: 'Ids, separated by commas.'
+          schema: {type: string}
+        - name: cluster
+          in: query
+          description: 'Only the payments on this cluster. Default: the custody cluster; at an edge, all clusters.'
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
@@ -1980,6 +2107,51 @@ paths:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Empty'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/fiat/orders:
+    get:
+      operationId: fiatOrders
+      tags: [wallet]
+      summary: The latest 1,000 deposits or withdrawals of fiat currencies in the period, newest first. The capital histories list them too, with the same ids.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: transactionType
+          in: query
+          required: true
+          description: '0: deposits, 1: withdrawals.'
+          schema: {enum: [0, 1]}
+        - name: beginTime
+          in: query
+          description: 'startTime means the same.'
+          schema: {$ref: '#/components/schemas/Time'}
+        - $ref: '#/components/parameters/endTime'
+        - name: page
+          in: query
+          description: 'Default: 1.'
+          schema: {type: integer, format: int64}
+        - name: rows
+          in: query
+          description: 'Rows per page, up to 500. Default: 100.'
+          schema: {type: integer, format: int64}
+        - name: cluster
+          in: query
+          description: 'Only the payments on this cluster. Default: the custody cluster; at an edge, all clusters.'
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FiatOrders'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -2170,6 +2342,305 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '404': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/asset/get-funding-asset:
+    post:
+      operationId: fundingAssets
+      tags: [absent]
+      summary: 'An empty list: there is no funding wallet. Needs only READ.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyList'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/bswap/liquidity:
+    get:
+      operationId: poolShares
+      tags: [absent]
+      summary: 'An empty list: there is no liquidity pool.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyList'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /dapi/v1/balance:
+    get:
+      operationId: dapiBalance
+      tags: [absent]
+      summary: 'An empty list: there is no coin-margined wallet.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyList'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/asset/assetDividend:
+    get:
+      operationId: dividends
+      tags: [absent]
+      summary: 'An empty list: there is no distribution of assets.'
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyRows'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/simple-earn/flexible/position:
+    get:
+      operationId: flexiblePositions
+      tags: [absent]
+      summary: 'An empty list: there is no savings product.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyRows'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/simple-earn/locked/position:
+    get:
+      operationId: lockedPositions
+      tags: [absent]
+      summary: 'An empty list: there is no savings product.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyRows'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/simple-earn/flexible/history/rewardsRecord:
+    get:
+      operationId: flexibleRewards
+      tags: [absent]
+      summary: 'An empty list: there is no savings product.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyRows'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/simple-earn/locked/history/rewardsRecord:
+    get:
+      operationId: lockedRewards
+      tags: [absent]
+      summary: 'An empty list: there is no savings product.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyRows'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/fiat/payments:
+    get:
+      operationId: fiatPayments
+      tags: [absent]
+      summary: 'An empty list: there is no purchase by card.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyData'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/pay/transactions:
+    get:
+      operationId: payTransactions
+      tags: [absent]
+      summary: 'An empty list: there is no payment between users.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyData'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/convert/tradeFlow:
+    get:
+      operationId: conversions
+      tags: [absent]
+      summary: 'An empty list: there is no conversion service.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/NoConversions'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/asset/dribblet:
+    get:
+      operationId: dustLog
+      tags: [absent]
+      summary: 'An empty list: there is no conversion of small balances.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/NoDust'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/futures/loan/wallet:
+    get:
+      operationId: collaterals
+      tags: [absent]
+      summary: 'An empty list: there is no loan.'
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/NoCollateral'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2641,6 +3112,43 @@ components:
       properties:
         tranId: {type: integer, format: int64}
     EmptyList: {type: array, maxItems: 0}
+    EmptyRows:
+      type: object
+      additionalProperties: false
+      required: [rows, total]
+      properties:
+        rows: {$ref: '#/components/schemas/EmptyList'}
+        total: {const: 0}
+    EmptyData:
+      type: object
+      additionalProperties: false
+      required: [code, message, data, total, success]
+      properties:
+        code: {const: '000000'}
+        message: {const: success}
+        data: {$ref: '#/components/schemas/EmptyList'}
+        total: {const: 0}
+        success: {const: true}
+    NoConversions:
+      type: object
+      additionalProperties: false
+      required: [list, moreData]
+      properties:
+        list: {$ref: '#/components/schemas/EmptyList'}
+        moreData: {const: false}
+    NoDust:
+      type: object
+      additionalProperties: false
+      required: [total, userAssetDribblets]
+      properties:
+        total: {const: 0}
+        userAssetDribblets: {$ref: '#/components/schemas/EmptyList'}
+    NoCollateral:
+      type: object
+      additionalProperties: false
+      required: [crossCollaterals]
+      properties:
+        crossCollaterals: {$ref: '#/components/schemas/EmptyList'}
     ServerTime:
       type: object
       additionalProperties: false
@@ -3475,7 +3983,7 @@ components:
         withdrawAllEnable: {type: boolean}
         free: {$ref: '#/components/schemas/Decimal'}
         locked: {$ref: '#/components/schemas/Decimal'}
-        isLegalMoney: {const: false}
+        isLegalMoney: {type: boolean}
         trading: {const: true}
         networkList: {type: array, items: {$ref: '#/components/schemas/CoinNetwork'}}
     CoinNetwork:
@@ -3493,6 +4001,66 @@ components:
         withdrawFee: {$ref: '#/components/schemas/Decimal'}
         withdrawMin: {$ref: '#/components/schemas/Decimal'}
         withdrawMax: {$ref: '#/components/schemas/Decimal', description: 'The daily limit.'}
+    AccountInfo:
+      type: object
+      additionalProperties: false
+      required: [vipLevel, isMarginEnabled, isFutureEnabled, isOptionsEnabled, isPortfolioMarginRetailEnabled]
+      properties:
+        vipLevel: {type: integer, description: 'The fee tier; 0: none.'}
+        isMarginEnabled: {const: false}
+        isFutureEnabled: {const: true}
+        isOptionsEnabled: {const: false}
+        isPortfolioMarginRetailEnabled: {const: false}
+    AccountStatus:
+      type: object
+      additionalProperties: false
+      required: [data]
+      properties:
+        data: {enum: [Normal, Frozen]}
+    UserAsset:
+      type: object
+      additionalProperties: false
+      required: [asset, free, locked, freeze, ipoable, btcValuation]
+      properties:
+        asset: {type: string}
+        free: {$ref: '#/components/schemas/Decimal'}
+        locked: {$ref: '#/components/schemas/Decimal'}
+        freeze: {const: '0'}
+        ipoable: {const: '0'}
+        btcValuation: {const: '0'}
+    FiatOrders:
+      type: object
+      additionalProperties: false
+      required: [code, message, data, total, success]
+      properties:
+        code: {const: '000000'}
+        message: {const: success}
+        data: {type: array, items: {$ref: '#/components/schemas/FiatOrder'}}
+        total: {type: integer, description: 'The rows of all pages.'}
+        success: {const: true}
+    FiatOrder:
+      type: object
+      additionalProperties: false
+      required: [orderNo, fiatCurrency, indicatedAmount, amount, totalFee, method, status, createTime, updateTime]
+      properties:
+        orderNo: {type: string}
+        fiatCurrency: {type: string}
+        indicatedAmount: {$ref: '#/components/schemas/Decimal', description: 'Including the fee.'}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        totalFee: {$ref: '#/components/schemas/Decimal'}
+        method: {type: string, description: 'The network; empty for a manual payment.'}
+        status: {enum: [Processing, Successful, Refunded]}
+        createTime: {$ref: '#/components/schemas/Time'}
+        updateTime: {$ref: '#/components/schemas/Time'}
+    ListedDepositAddress:
+      type: object
+      additionalProperties: false
+      required: [address, coin, tag, isDefault]
+      properties:
+        address: {type: string}
+        coin: {type: string}
+        tag: {type: string}
+        isDefault: {const: 1}
     DepositAddress:
       type: object
       additionalProperties: false
@@ -3514,9 +4082,10 @@ components:
         network: {type: string}
         address: {type: string}
         addressTag: {type: string}
-        transferType: {const: 0}
+        transferType: {enum: [0, 1], description: '1: a manual payment, which has no network and no address.'}
         walletType: {const: 0}
         txId: {type: string}
+        sourceAddress: {const: ''}
         insertTime: {$ref: '#/components/schemas/Time'}
         completeTime: {$ref: '#/components/schemas/Time'}
     WithdrawalId:
@@ -3538,7 +4107,7 @@ components:
         network: {type: string}
         address: {type: string}
         addressTag: {type: string}
-        transferType: {const: 0}
+        transferType: {enum: [0, 1], description: '1: a manual payment, which has no network and no address.'}
         walletType: {const: 0}
         txId: {type: string}
         applyTime: {type: string, description: 'In UTC, such as 2026-10-12 11:12:02.'}

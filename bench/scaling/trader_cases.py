@@ -138,10 +138,12 @@ def last_page(run: CaseRunner) -> None:
 def other_reads(run: CaseRunner) -> None:
     """Sends each of the exchange's remaining GET routes with its required parameters, and again with a symbol if that is optional."""
     values = BTC | {"pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "coin": "USDT", "type": "MAIN_UMFUTURE",
-                    "accountId": run.venue.ids["maker"], "symbolId": SPOT}
+                    "accountId": run.venue.ids["maker"], "symbolId": SPOT, "transactionType": 0}
     run.short_reads.clear()
     for path in ("ticker", "ticker/tradingDay"):
         run.read(f"GET /api/v3/{path}", **BTC)
+    for path in ("v1/asset/get-funding-asset", "v3/asset/getUserAsset"):
+        run.read(f"POST /sapi/{path}")
     run.read("GET /api/v3/depth, 5,000 levels", **BTC, limit=5000)
     for path in ("api/v3/allOrders", "api/v3/myTrades", "fapi/v1/userTrades", "fapi/v1/income"):
         run.read(f"GET /{path}, by time", **BTC, endTime=run.venue.ask("maker", f"GET /{path}", **BTC, limit=1000)[0]["time"], limit=10)

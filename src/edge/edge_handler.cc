@@ -17,6 +17,7 @@
 #include "client/rest/rest_request.h"
 #include "edge/funded_requests.h"
 #include "edge/order_funding.h"
+#include "edge/payment_merge.h"
 #include "edge/response_merge.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
@@ -39,6 +40,8 @@ namespace {
 using Recipient = ClusterCalls::Recipient;
 
 constexpr std::string_view kUsedWeight = "X-MBX-USED-WEIGHT-1M";
+// A cluster that lacks the coin has no payments in it.
+constexpr std::string_view kUnknownCoin = R"("code":-4018,)";
 constexpr std::array<std::string_view, 11> kReturnedHeaders = {"Allow",
                                                                "Retry-After",
                                                                "X-MBX-USED-WEIGHT",
@@ -161,6 +164,9 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   if (match.endpoint != nullptr && NeedsWalletCluster(*match.endpoint, *state)) {
     const Part part{.cluster = FindWalletCluster(parameters, state->map()).name,
                     .request = relayed};
+    if (ListsPayments(*match.endpoint) && !parameters.Has("cluster")) {
+      return ListPayments(part, match.endpoint->id, responder);
+    }
     return funding_ != nullptr && PaysOut(*match.endpoint) ? Fund(part, request, false, responder)
                                                            : Forward(part, recipient, responder);
   }
@@ -207,6 +213,21 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     }
   }
   SendWithoutSymbol(relayed, match.endpoint, recipient, std::move(responder));
+}
+
+void EdgeHandler::ListPayments(const Part& wallet, EndpointId endpoint,
+                               const std::shared_ptr<HttpResponder>& responder) {
+  const auto request = std::make_shared<RelayedRequest>(*wallet.request);
+  request->headers.emplace_back(kPartHeader, "1");
+  std::vector<Part> parts = {{.cluster = wallet.cluster, .request = request, .is_required = true}};
+  const auto state = state_();
+  for (const PartitionCluster& cluster : state->map().clusters) {
+    if (cluster.name != wallet.cluster) {
+      parts.push_back({.cluster = cluster.name, .request = request});
+    }
+  }
+  SendToAll(parts, Recipient::kLeader,
+            endpoint == EndpointId::kFiatOrders ? &MergeFiatOrders : &MergePayments, responder);
 }
 
 void EdgeHandler::SendWithoutSymbol(const std::shared_ptr<const RelayedRequest>& request,
@@ -310,8 +331,8 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
         bodies.push_back(std::move(response.body));
       } else if (response.status >= 500) {
         absent.append(absent.empty() ? "" : ",").append(parts[i].cluster);
-        rejection = merge == &TakeCommon ? &response : rejection;
-      } else {
+        rejection = merge == &TakeCommon || parts[i].is_required ? &response : rejection;
+      } else if (!response.body.contains(kUnknownCoin)) {
         rejection = &response;
       }
     }

@@ -55,6 +55,7 @@ class EdgeHandler final : public HttpHandler {
   struct Part {
     std::string cluster;
     std::shared_ptr<const RelayedRequest> request;
+    bool is_required = false;  // if true, a merged response fails without this cluster
   };
 
   void Forward(const Part& part, ClusterCalls::Recipient recipient,
@@ -68,6 +69,9 @@ class EdgeHandler final : public HttpHandler {
                  const std::shared_ptr<HttpResponder>& responder);
   void SendToAll(const std::vector<Part>& parts, ClusterCalls::Recipient recipient,
                  ResponseMerge merge, const std::shared_ptr<HttpResponder>& responder);
+  // Merges a list of payments from the custody cluster, `wallet`, and from the other clusters.
+  void ListPayments(const Part& wallet, EndpointId endpoint,
+                    const std::shared_ptr<HttpResponder>& responder);
   // `endpoint` is null for an unknown path.
   void SendWithoutSymbol(const std::shared_ptr<const RelayedRequest>& request,
                          const Endpoint* endpoint, ClusterCalls::Recipient recipient,

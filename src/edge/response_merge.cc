@@ -3,10 +3,14 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <string>
 #include <string_view>
+#include <vector>
 
+#include "gateway/api/endpoint.h"
 #include "protocol/decimal.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
@@ -88,6 +92,8 @@ ResponseMerge FindMerge(EndpointId id) {
   switch (id) {
     case EndpointId::kAccount:
       return &MergeAccounts;
+    case EndpointId::kUserAssets:
+      return &MergeUserAssets;
     case EndpointId::kExchangeInfo:
       return &MergeExchangeInfo;
     case EndpointId::kAssetDetail:
@@ -182,6 +188,28 @@ std::string MergeDelistSchedules(const std::vector<std::string>& responses) {
     json.ListField("symbols", delisting.second);
   });
   return merged;
+}
+
+std::string MergeUserAssets(const std::vector<std::string>& responses) {
+  rapidjson::Document rows = ParseJson(MergeArrays(responses));
+  if (!rows.IsArray()) {
+    return "[]";
+  }
+  std::map<std::string, Json*> firsts;
+  for (Json& row : rows.GetArray()) {
+    const auto [first, is_new] = firsts.emplace(FindJsonString(row, "asset"), &row);
+    for (const char* const name : {"free", "locked"}) {
+      if (Json* const sum = GetMember(*first->second, name); !is_new && sum != nullptr) {
+        *sum =
+            ToDecimal(ReadUnits(*first->second, name) + ReadUnits(row, name), rows.GetAllocator());
+      }
+    }
+  }
+  Json merged(rapidjson::kArrayType);
+  for (const auto& [asset, row] : firsts) {
+    merged.PushBack(*row, rows.GetAllocator());
+  }
+  return SerializeJson(merged);
 }
 
 std::string MergeResults(const std::vector<std::string>& responses, ResponseMerge merge) {

@@ -34,6 +34,9 @@ using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 // GET delist-schedule: one row for each time, the earliest first.
 [[nodiscard]] std::string MergeDelistSchedules(const std::vector<std::string>& responses);
 
+// POST getUserAsset: one row for each asset, with the sums of `free` and `locked`.
+[[nodiscard]] std::string MergeUserAssets(const std::vector<std::string>& responses);
+
 // GET exchangeInfo: the first response, with the symbols of all clusters.
 [[nodiscard]] std::string MergeExchangeInfo(const std::vector<std::string>& responses);
 

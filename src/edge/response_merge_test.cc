@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "gateway/api/endpoint.h"
+
 namespace lockstep {
 namespace {
 
@@ -28,6 +30,14 @@ TEST(ResponseMerge, SumsBalancesPerAsset) {
       R"({"updateTime":7,"balances":[{"asset":"BTC","free":"0.00000001","locked":"0.00000000"},)"
       R"({"asset":"USDT","free":"3.50000000","locked":"0.50000000"}]})");
   EXPECT_EQ(MergeAccounts({"[]"}), "{}");
+}
+
+TEST(ResponseMerge, SumsUserAssets) {
+  EXPECT_EQ(FindMerge(EndpointId::kUserAssets)(
+                {R"([{"asset":"USDT","free":"1.5","locked":"0.5","freeze":"0"}])", "[]",
+                 R"([{"asset":"BTC","free":"1"},{"asset":"USDT","free":"2","locked":"1"}])"}),
+            R"([{"asset":"BTC","free":"1"},)"
+            R"({"asset":"USDT","free":"3.50000000","locked":"1.50000000","freeze":"0"}])");
 }
 
 TEST(ResponseMerge, CombinesSymbolsOfAllClusters) {

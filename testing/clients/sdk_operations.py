@@ -1,4 +1,4 @@
-"""Reads the REST endpoints and WebSocket API methods of Binance's two Python SDKs from the installed packages."""
+"""Reads the REST endpoints and WebSocket API methods of Binance's three Python SDKs from the installed packages."""
 
 import dataclasses
 import enum
@@ -10,7 +10,7 @@ import typing
 from binance_common.utils import snake_to_camel
 from pydantic import BaseModel
 
-PACKAGES = {"spot": "binance_sdk_spot", "futures": "binance_sdk_derivatives_trading_usds_futures"}
+PACKAGES = {"spot": "binance_sdk_spot", "futures": "binance_sdk_derivatives_trading_usds_futures", "wallet": "binance_sdk_wallet"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -56,7 +56,7 @@ def operations_of(market, function):
 
 def all_operations():
     for market, package in PACKAGES.items():
-        for transport in ("rest_api", "websocket_api"):
+        for transport in ("rest_api",) if market == "wallet" else ("rest_api", "websocket_api"):
             for _, group in inspect.getmembers(importlib.import_module(f"{package}.{transport}.api"), inspect.isclass):
                 for name, function in inspect.getmembers(group, inspect.isfunction):
                     if not name.startswith("_"):

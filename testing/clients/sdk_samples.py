@@ -133,6 +133,23 @@ OF_FUTURES_ORDERS = ({}, PRICE_MATCH, {"timeInForce": "GTD"})
 TRAILING = AT_MARKET | {"type": "TRAILING_STOP_MARKET", "triggerPrice": None, "callbackRate": "1"}
 BY_SYMBOLS = variants(usual, {"type": "FULL"}, {"symbol": None, "symbols": f'["{SYMBOL}"]'})
 
+# ---- wallet ----
+
+ADDRESS = {"network": "PLAY", "address": "play-walk", "addressTag": "7"}  # on the allowlist, and the deposit address
+TO_FUTURES = {"type": "MAIN_UMFUTURE", "asset": "USDT", "amount": "1", "current": 1, "size": 5}
+PAYMENT_PAGE = {"coin": "USDT", "offset": 0}
+
+
+def withdrawal(_call):
+    return ADDRESS | {"coin": "USDT", "amount": "2", "withdrawOrderId": new_id(), "transactionFeeFlag": False, "name": "at home", "walletType": 0}
+
+
+def requested_withdrawal(call):
+    request = withdrawal(call)
+    made = call("POST", "/sapi/v1/capital/withdraw/apply", **request)
+    return usual(call, **PAYMENT_PAGE, status=4, withdrawOrderId=request["withdrawOrderId"], idList=made["id"])
+
+
 # A WebSocket API method has the samples of its REST endpoint.
 SAMPLES = {
     "POST /api/v3/order": variants(spot_order, *OF_SPOT_ORDERS),
@@ -165,6 +182,15 @@ SAMPLES = {
     "DELETE /fapi/v1/batchOrders": variants(cancel_batch, {"name": "orderIdList", "key": "orderId"}, {"name": "origClientOrderIdList", "key": "origClientOrderId"}),
     "POST /fapi/v1/positionMargin": variants(usual, {"amount": "1", "type": 1, "positionSide": "BOTH"}),
     "GET /fapi/v1/positionMargin/history": variants(usual, {"type": 1}),
+    **{f"{verb} /sapi/v1/asset/transfer": variants(usual, TO_FUTURES, TO_FUTURES | {"fromSymbol": SYMBOL}, TO_FUTURES | {"toSymbol": SYMBOL})
+       for verb in ("POST", "GET")},
+    **{name: variants(usual, {"asset": "USDT", "needBtcValuation": False, "accountType": "SPOT"})
+       for name in ("GET /sapi/v1/asset/assetDetail", "GET /sapi/v1/asset/assetDividend", "GET /sapi/v1/asset/dribblet",
+                    "POST /sapi/v1/asset/get-funding-asset", "POST /sapi/v3/asset/getUserAsset")},
+    **{f"GET /sapi/v1/capital/deposit/address{kind}": variants(usual, ADDRESS | {"coin": "USDT"}, {"coin": "USDT", "amount": "1"}) for kind in ("", "/list")},
+    "GET /sapi/v1/capital/deposit/hisrec": variants(usual, PAYMENT_PAGE | {"status": 1, "includeSource": True}, {"txId": "walk"}),
+    "POST /sapi/v1/capital/withdraw/apply": [withdrawal],
+    "GET /sapi/v1/capital/withdraw/history": [requested_withdrawal],
 }
 
 # Binance also responds to these samples with an error: they ask for the current setting, or need an Ed25519 key.

@@ -90,7 +90,7 @@ class Venue:
             offset = 0
             while page := self.capital(customer, "GET", name, offset=offset, limit=1000):
                 offset += len(page)
-                yield from page
+                yield from (row for row in page if row["transferType"] == 0)  # without the opening balances
 
     def kill_leader(self):
         clusters = self.clusters

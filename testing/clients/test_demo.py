@@ -148,7 +148,8 @@ def test_play_money_is_deposited_and_withdrawn_and_the_example_reads_the_same_ch
     lockstep("demo", "send", "--data", data, address, "SOL", "1.5")
     for command in (("deposit", "SOL", "2"), ("withdraw", "SOL", "3")):
         subprocess.run([sys.executable, ROOT / "examples/custody/play_customer.py", f"http://{demo.address}", data, *command], check=True, timeout=120)
-    poll(lambda: sorted(Decimal(row["amount"]) for row in taker.signed("GET", "/sapi/v1/capital/deposit/hisrec", coin="SOL")) == [Decimal("1.5"), 2])
+    poll(lambda: sorted(Decimal(row["amount"]) for row in taker.signed("GET", "/sapi/v1/capital/deposit/hisrec", coin="SOL") if row["network"])
+         == [Decimal("1.5"), 2])
     poll(lambda: [row["status"] for row in taker.signed("GET", "/sapi/v1/capital/withdraw/history", coin="SOL")] == [6])
     transfers = subprocess.check_output([sys.executable, ROOT / "examples/custody/play_chain.py", data / "play-chain.db", "transfers"], text=True, timeout=120)
     assert transfers.count("SOL from wallet to play-taker") == 1

@@ -242,6 +242,11 @@ def walk_account(call, order_id):
     assert allowed == {"enableReading", "enableSpotAndMarginTrading", "enableFutures", "permitsUniversalTransfer", "enableWithdrawals", "enableInternalTransfer"}
     assert set(call("assetDetail", recvWindow=5000)) == {balance["asset"] for balance in call("account")["balances"]}
     assert list(call("assetDetail", asset="BTC")) == ["BTC"]
+    assert (call("accountInfo", recvWindow=5000)["vipLevel"], call("accountStatus", recvWindow=5000)) == (0, {"data": "Normal"})
+    held = {(one["asset"], one["free"], one["locked"]) for one in call("account", omitZeroBalances=True)["balances"]}
+    assert {(one["asset"], one["free"], one["locked"]) for one in call("userAssets", recvWindow=5000)} == held
+    assert [one["asset"] for one in call("userAssets", asset="BTC", needBtcValuation=False)] == ["BTC"]
+    assert "'needBtcValuation'" in call("userAssets", 400, needBtcValuation=True)["msg"]
     assert call("systemStatus") == {"status": 0, "msg": "normal"}
 
 
@@ -282,7 +287,7 @@ def walk_market(call):
 def walk_startup(call):
     for operation in ("dapiPing", "dapiTime", "dapiExchangeInfo"):
         call(operation)
-    for operation in ("currencies", "marginPairs", "isolatedMarginPairs"):
+    for operation in ("currencies", "marginPairs", "isolatedMarginPairs", *(one["operationId"] for _, _, one in OPERATIONS if one["tags"] == ["absent"])):
         call(operation, recvWindow=5000)
     assert call("allocations", symbol=SYMBOL, orderId=1, fromAllocationId=1, startTime=1, endTime=2, limit=5, recvWindow=5000) == []
     assert call("allocations", 400, symbol="NOSUCH")["code"] == -1121
@@ -299,12 +304,17 @@ def walk_wallet(call, operator):
     operator.signed("POST", "/admin/v1/custody/withdrawal-address", accountId=call("account")["uid"], **address)
     assert call("currencies") and call("allowlist") and call("assetDetail")["BTC"]["withdrawFee"] == 0.1
     assert call("depositAddress", coin="BTC", network="PLAY")["tag"] == "7"
+    assert [one["tag"] for one in call("depositAddresses", coin="BTC", network="PLAY")] == ["7"]
     operator.signed("POST", "/admin/v1/custody/deposit", externalId="one", asset="BTC", amount=1, **address)
-    withdrawal = call("withdraw", coin="BTC", amount="1", withdrawOrderId="mine", walletType=0, **address)
+    withdrawal = call("withdraw", coin="BTC", amount="1", withdrawOrderId="mine", walletType=0, name="home", transactionFeeFlag=True, **address)
     assert call("cancelWithdrawal", **withdrawal) == withdrawal
     call("disallowAddress", **address)
     page = {"startTime": 0, "endTime": now_ms() + 1000, "limit": 1}
     assert call("deposits", coin="BTC", status=1, txId="one", offset=0, **page)
+    assert [one["transferType"] for one in call("deposits", coin="BTC", includeSource=True)] == [0, 1]
+    operator.signed("POST", "/admin/v1/asset", name="EUR", scale=2)
+    operator.signed("POST", "/admin/v1/deposit", accountId=call("account")["uid"], asset="EUR", amount=5, source=70, number=1)
+    assert call("fiatOrders", transactionType=0, beginTime=0, endTime=now_ms() + 1000, page=1, rows=5)["total"] == 1
     assert call("withdrawals", coin="BTC", status=1, withdrawOrderId="mine", idList=withdrawal["id"], offset=0, **page)
     assert call("statement", after=call("statement", **page)["next"], format="json", **page)["rows"]
     assert call("statement", 400, cluster="B")["code"] == -1130

@@ -1,4 +1,4 @@
-"""Walks every REST endpoint, WebSocket API method, parameter and enum value of Binance's two Python SDKs on a running exchange.
+"""Walks every REST endpoint, WebSocket API method, parameter and enum value of Binance's three Python SDKs on a running exchange.
 Whatever is not served must be in the table of docs/binance-differences.md, and the table must list nothing that is served.
 
 A parameter is served if a sample that has it succeeds (sdk_samples.py), and fails with nonsense in its place. An enum value is served
@@ -21,9 +21,9 @@ from documents import ROOT, endpoint_table, is_futures_path
 from exchange import Exchange
 from futures import Market
 from local_processes import TIMEOUT_S
-from rest import text_of
+from rest import Rest, text_of
 from sdk_operations import all_operations
-from sdk_samples import EXPECTED_ERRORS, SAMPLES, SYMBOL, usual
+from sdk_samples import ADDRESS, EXPECTED_ERRORS, SAMPLES, SYMBOL, usual
 from websockets.sync.client import connect
 
 NONSENSE = "?!"
@@ -157,6 +157,7 @@ class Walk:
                 yield from self.differences_of(name, served[name])
             else:
                 assert name in refusals, f"no sample of sdk_samples.py sends {name} to {operation.name}"
+                assert operation.market != "wallet" or f"'{name}'" in refusals[name].result["msg"], f"{operation.name} does not refuse {name} by name"
                 yield Difference(operation.name, name, "refused", str(refusals[name].result))
 
     def differences_of(self, name, samples):
@@ -199,6 +200,16 @@ def open_markets(market):
         market.taker.signed("POST", path, symbol=SYMBOL, side="BUY", type="MARKET", quantity=1)
 
 
+def open_wallet(market):
+    """USDT gets a network, and the taker a deposit and an address on the allowlist."""
+    operator = Rest(market.exchange.address, market.exchange.keys["admin"])
+    account = market.taker.signed("GET", "/api/v3/account")["uid"]
+    operator.signed("PUT", "/admin/v1/custody/terms", asset="USDT", network="PLAY", withdrawalFee=1, approvalAbove=1000, addressDelaySeconds=0)
+    operator.signed("POST", "/admin/v1/custody/deposit-address", **ADDRESS)
+    operator.signed("POST", "/admin/v1/custody/withdrawal-address", accountId=account, **ADDRESS)
+    operator.signed("POST", "/admin/v1/custody/deposit", externalId="walk", asset="USDT", network="PLAY", amount=5, accountId=account)
+
+
 @pytest.fixture(scope="module")
 def found(tmp_path_factory):
     settings = tmp_path_factory.mktemp("walk") / "exchange.toml"
@@ -207,9 +218,10 @@ def found(tmp_path_factory):
         market = Market(Exchange("--dev-feeds", "--config", str(settings)))
         stack.callback(market.stop)
         open_markets(market)
+        open_wallet(market)
         connections = Connections(stack, market.exchange.address, market.exchange.keys["taker"])
         table, operations, differences = endpoint_table(), list(all_operations()), set()
-        assert len(operations) > 200
+        assert len(operations) > 250
         for operation in operations:
             row = find_row(table, operation)
             differences.update(Walk(connections, operation, row).differences() if row else [unknown_operation(connections, operation)])

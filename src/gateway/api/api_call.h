@@ -100,7 +100,8 @@ struct ApiCall {
   std::string_view id = {};
   std::int64_t received_ns = 0;  // wall clock
   bool microseconds = false;     // the unit of timestamps in the response
-                                 // Only an edge sets these two (cluster_routing.h).
+  // Only an edge sets these three (cluster_routing.h).
+  bool wants_part = false;
   bool may_transfer = false;
   std::shared_ptr<const FundsFetch> fetch = nullptr;
   std::shared_ptr<ApiReply> reply;

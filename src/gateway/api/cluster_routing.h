@@ -44,7 +44,14 @@ namespace lockstep {
 
 // Returns whether the endpoint concerns payments or a statement, and so belongs to one cluster.
 [[nodiscard]] constexpr bool IsWalletEndpoint(const Endpoint& endpoint) {
-  return endpoint.id >= EndpointId::kDepositAddress && endpoint.id <= EndpointId::kStatement;
+  return (endpoint.id >= EndpointId::kDepositAddress && endpoint.id <= EndpointId::kStatement) ||
+         endpoint.id == EndpointId::kFiatOrders || endpoint.id == EndpointId::kDepositAddressList;
+}
+
+// Returns whether the endpoint lists deposits or withdrawals. Any cluster can have manual ones.
+[[nodiscard]] constexpr bool ListsPayments(const Endpoint& endpoint) {
+  return endpoint.id == EndpointId::kDeposits || endpoint.id == EndpointId::kWithdrawals ||
+         endpoint.id == EndpointId::kFiatOrders;
 }
 
 // Returns the cluster of such a request: the one that it names, otherwise the custody cluster,
@@ -64,6 +71,12 @@ namespace lockstep {
 // members "mayTransfer" and "fetch" have the same meaning.
 inline constexpr std::string_view kMayTransferHeader = "X-Lockstep-May-Transfer";
 inline constexpr std::string_view kFetchHeader = "X-Lockstep-Fetch";
+
+// With this header, any cluster responds to a request for a list of payments with its own part:
+//     {"skip":10,"limit":5,"depth":15,"times":[…],"rows":[…]}
+// The part has the cluster's newest `depth` rows, and their creation times in nanoseconds. The edge
+// merges the parts, and takes the page that `skip` and `limit` select from the newest `depth` rows.
+inline constexpr std::string_view kPartHeader = "X-Lockstep-Part";
 
 struct FundsFetch {
   std::string to;  // the target cluster

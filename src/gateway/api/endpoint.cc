@@ -1,6 +1,10 @@
 #include "gateway/api/endpoint.h"
 
 #include <array>
+#include <span>
+#include <string_view>
+
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
@@ -52,8 +56,12 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kTransferHistory, kGet, "/sapi/v1/asset/transfer", "", kRead, 1},
     {Id::kAssetDetail, kGet, "/sapi/v1/asset/assetDetail", "", kRead, 1},
     {Id::kApiRestrictions, kGet, "/sapi/v1/account/apiRestrictions", "", kRead, 1},
+    {Id::kAccountInfo, kGet, "/sapi/v1/account/info", "", kRead, 1},
+    {Id::kAccountStatus, kGet, "/sapi/v1/account/status", "", kRead, 1},
+    {Id::kUserAssets, kPost, "/sapi/v3/asset/getUserAsset", "", kRead, 5},
     {Id::kCoins, kGet, "/sapi/v1/capital/config/getall", "", kRead, 10},
     {Id::kDepositAddress, kGet, "/sapi/v1/capital/deposit/address", "", kRead, 10},
+    {Id::kDepositAddressList, kGet, "/sapi/v1/capital/deposit/address/list", "", kRead, 10},
     {Id::kDeposits, kGet, "/sapi/v1/capital/deposit/hisrec", "", kRead, 10},
     {Id::kApplyWithdrawal, kPost, "/sapi/v1/capital/withdraw/apply", "", Security::kWithdraw, 1},
     {Id::kCancelWithdrawal, kPost, "/sapi/v1/capital/withdraw/cancel", "", Security::kWithdraw, 1},
@@ -62,6 +70,7 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kAllowAddress, kPost, "/sapi/v1/capital/withdraw/address", "", Security::kWithdraw, 10},
     {Id::kDisallowAddress, kDelete, "/sapi/v1/capital/withdraw/address", "", Security::kWithdraw,
      10},
+    {Id::kFiatOrders, kGet, "/sapi/v1/fiat/orders", "", kRead, 10},
     {Id::kSubAccounts, kGet, "/sapi/v1/sub-account/list", "", kRead, 1},
     {Id::kSubAccountTransfer, kPost, "/sapi/v1/sub-account/universalTransfer", "",
      Security::kTransfer, 1},
@@ -164,6 +173,20 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kEmptyMarket, kGet, "/dapi/v1/exchangeInfo", "", kPublic, 1},
     {Id::kEmptyList, kGet, "/sapi/v1/margin/allPairs", "", kRead, 1},
     {Id::kEmptyList, kGet, "/sapi/v1/margin/isolated/allPairs", "", kRead, 1},
+    // Accounting tools read every product's balances and history, and abort if one fails.
+    {Id::kEmptyList, kPost, "/sapi/v1/asset/get-funding-asset", "", kRead, 1},
+    {Id::kEmptyList, kGet, "/sapi/v1/bswap/liquidity", "", kRead, 1},
+    {Id::kEmptyList, kGet, "/dapi/v1/balance", "", kRead, 1},
+    {Id::kEmptyRows, kGet, "/sapi/v1/asset/assetDividend", "", kRead, 10},
+    {Id::kEmptyRows, kGet, "/sapi/v1/simple-earn/flexible/position", "", kRead, 1},
+    {Id::kEmptyRows, kGet, "/sapi/v1/simple-earn/locked/position", "", kRead, 1},
+    {Id::kEmptyRows, kGet, "/sapi/v1/simple-earn/flexible/history/rewardsRecord", "", kRead, 1},
+    {Id::kEmptyRows, kGet, "/sapi/v1/simple-earn/locked/history/rewardsRecord", "", kRead, 1},
+    {Id::kEmptyData, kGet, "/sapi/v1/fiat/payments", "", kRead, 1},
+    {Id::kEmptyData, kGet, "/sapi/v1/pay/transactions", "", kRead, 1},
+    {Id::kNoConversions, kGet, "/sapi/v1/convert/tradeFlow", "", kRead, 1},
+    {Id::kNoDust, kGet, "/sapi/v1/asset/dribblet", "", kRead, 1},
+    {Id::kNoCollateral, kGet, "/sapi/v1/futures/loan/wallet", "", kRead, 1},
     {Id::kSubscribeUserData, kNotRest, "", "userDataStream.subscribe.signature", kRead, 2},
     {Id::kUnsubscribeUserData, kNotRest, "", "userDataStream.unsubscribe", kPublic, 2},
     {Id::kSubscribeBySession, kNotRest, "", "userDataStream.subscribe", kPublic, 2},

@@ -146,6 +146,17 @@ enum class EndpointId : std::uint8_t {
   kMarketStatus,
   kContractStatus,
   kDelistSchedule,
+  kFiatOrders,
+  kDepositAddressList,
+  kUserAssets,
+  kAccountInfo,
+  kAccountStatus,
+  // Like kEmptyList, for the products whose lists are inside an object.
+  kEmptyRows,
+  kEmptyData,
+  kNoConversions,
+  kNoDust,
+  kNoCollateral,
 };
 static_assert(static_cast<int>(EndpointId::kPlaceOrder) == 12 &&
               static_cast<int>(EndpointId::kCancelOpenOrders) == 19 &&

@@ -1,11 +1,20 @@
 #include "gateway/api/symbol_router.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "base/counter.h"
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/parameters.h"
+#include "routing/partition_map.h"
+#include "routing/partition_view.h"
 
 namespace lockstep {
 namespace {
@@ -23,7 +32,7 @@ void RejectWithRetry(const ApiCall& call, const ApiError& error) {
 
 bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters) {
   if (IsWalletEndpoint(*call.endpoint)) {
-    return AdmitsWallet(call, parameters);
+    return call.wants_part || AdmitsWallet(call, parameters);
   }
   const auto value_of = [&parameters](std::string_view name) {
     const auto named = std::ranges::find(parameters.all(), name, &Parameter::name);

@@ -3,6 +3,32 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
+
+#include "auth/key_store.h"
+#include "auth/listen_keys.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/batch_endpoints.h"
+#include "gateway/binance/common/endpoint_group.h"
+#include "gateway/binance/futures/algo_endpoints.h"
+#include "gateway/binance/futures/futures_account_endpoints.h"
+#include "gateway/binance/futures/futures_history_endpoints.h"
+#include "gateway/binance/futures/order_endpoints.h"
+#include "gateway/binance/futures/setting_endpoints.h"
+#include "gateway/binance/spot/account_endpoints.h"
+#include "gateway/binance/spot/list_endpoints.h"
+#include "gateway/binance/spot/order_parameters.h"
+#include "gateway/binance/spot/trade_endpoints.h"
+#include "gateway/binance/wallet/payment_history_endpoints.h"
+#include "gateway/binance/wallet/wallet_endpoints.h"
+#include "gateway/cluster_membership.h"
+#include "history/api/history.h"
+#include "market_data/stream_feed.h"
+#include "net/io_thread.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 namespace {
@@ -201,9 +227,13 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::WalletTable() {
   return {
       {kSystemStatus, Bind(wallet_, &WalletEndpoints::SystemStatus)},
       {kApiRestrictions, Bind(wallet_, &WalletEndpoints::ApiRestrictions)},
+      {kAccountInfo, Bind(wallet_, &WalletEndpoints::AccountInfo)},
+      {kAccountStatus, Bind(wallet_, &WalletEndpoints::AccountStatus)},
+      {kUserAssets, Bind(wallet_, &WalletEndpoints::UserAssets)},
       {kAssetDetail, Bind(wallet_, &WalletEndpoints::AssetDetail)},
       {kCoins, Bind(wallet_, &WalletEndpoints::Coins)},
       {kDepositAddress, Bind(capital_, &CapitalEndpoints::ShowDepositAddress)},
+      {kDepositAddressList, Bind(capital_, &CapitalEndpoints::ShowDepositAddress)},
       {kApplyWithdrawal, Bind(capital_, &CapitalEndpoints::Withdraw)},
       {kCancelWithdrawal, Bind(capital_, &CapitalEndpoints::Cancel)},
       {kAllowlist, Bind(capital_, &CapitalEndpoints::Allowlist)},
@@ -211,15 +241,25 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::WalletTable() {
       {kDisallowAddress, Bind(capital_, &CapitalEndpoints::ChangeAllowlist, /*is_removal=*/true)},
       {kDeposits, Bind(payments_, &PaymentHistoryEndpoints::Deposits)},
       {kWithdrawals, Bind(payments_, &PaymentHistoryEndpoints::Withdrawals)},
+      {kFiatOrders, Bind(payments_, &PaymentHistoryEndpoints::FiatOrders)},
       {kSubAccounts, Bind(sub_accounts_, &SubAccountEndpoints::List)},
       {kSubAccountTransfer, Bind(sub_accounts_, &SubAccountEndpoints::Transfer)},
       {kSubAccountTransfers, Bind(sub_accounts_, &SubAccountEndpoints::Transfers)},
       {kStatement, Bind(statements_, &StatementEndpoints::Statement)},
       {kLiabilityProof, Bind(statements_, &StatementEndpoints::LiabilityProof)},
+      {kEmptyRows, FixedResponse(R"({"rows":[],"total":0})")},
+      {kEmptyData, FixedResponse(R"({"code":"000000","message":"success","data":[],"total":0,)"
+                                 R"("success":true})")},
+      {kNoConversions, FixedResponse(R"({"list":[],"moreData":false})")},
+      {kNoDust, FixedResponse(R"({"total":0,"userAssetDribblets":[]})")},
+      {kNoCollateral, FixedResponse(R"({"crossCollaterals":[]})")},
   };
 }
 
 void EndpointHandlers::UniversalTransferHistory(const ApiCall& call, ParameterReader& reader) {
+  // ccxt derives `type` from these two, and sends them along.
+  reader.Ignore("fromAccount");
+  reader.Ignore("toAccount");
   const auto type = reader.Optional("type");
   if (type == "MAIN_UMFUTURE" || type == "UMFUTURE_MAIN") {
     return payments_.WalletTransfers(call, reader, type == "MAIN_UMFUTURE");

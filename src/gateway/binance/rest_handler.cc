@@ -2,18 +2,26 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/authorization.h"
 #include "gateway/api/cluster_routing.h"
+#include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/api/signed_text.h"
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/rate_limit/address_guard.h"
+#include "net/http_request.h"
+#include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
+#include "routing/partition_view.h"
 
 namespace lockstep {
 namespace {
@@ -136,6 +144,7 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         partition != nullptr || (core_.leader_router().is_clustered() && !is_public)) {
       reply->SetTarget(request);
       reply->SetPartition(partition);
+      call.wants_part = ListsPayments(*match.endpoint) && !request.Header(kPartHeader).empty();
       if (TradesSpot(*match.endpoint) || PaysOut(*match.endpoint) ||
           FundsFuturesWallet(*match.endpoint, parameters)) {
         call.may_transfer = !request.Header(kMayTransferHeader).empty();

@@ -141,6 +141,7 @@ class Walk:
             "POST /fapi/v1/batchOrders": lambda _: {"batchOrders": json.dumps([FUTURES_BID] * 5)},
             "DELETE /api/v3/batchOrders": lambda _: usual | {"orderIdList": json.dumps(list(range(1, 21)))},
             "POST /sapi/v1/asset/transfer": lambda _: payment | {"type": "ISOLATEDMARGIN_ISOLATEDMARGIN", "fromSymbol": "A", "toSymbol": "B"},
+            "GET /sapi/v1/fiat/orders": lambda _: {"transactionType": 0, "rows": 500},
             "GET /sapi/v1/asset/transfer": lambda _: {"type": "MAIN_UMFUTURE"},
             "POST /sapi/v1/capital/withdraw/cancel": lambda call: call("POST", "/sapi/v1/capital/withdraw/apply", **ADDRESS, coin="USDT", amount=1),
             "DELETE /sapi/v1/capital/withdraw/address": lambda _: self.venue.ask(self.token, "POST /sapi/v1/capital/withdraw/address", **ADDRESS) | ADDRESS,
@@ -148,6 +149,8 @@ class Walk:
         }
         if route in own:
             return [own[route]]
+        if " /sapi/" in route:  # the SDK's samples need their own addresses
+            return [lambda _: usual]
         # The later futures samples have parameters that Lockstep refuses.
         return sdk_samples.SAMPLES.get(route, [lambda _: usual])[:2 if "/api/v3/order" in route else 1]
 

@@ -4,7 +4,16 @@
 #include <string>
 #include <utility>
 
+#include "base/limits.h"
+#include "base/strong_id.h"
 #include "base/time_units.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/wallet/wallet_requests.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
@@ -13,18 +22,25 @@
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
+#include "protocol/custody.h"
+#include "protocol/query_kind.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 #include "protocol/timeline/continuity_guards.h"
 
 namespace lockstep {
 namespace {
 
-ApiResponse DepositAddressResponse(const std::string& coin, const PaymentAddress& address) {
-  return {.body = JsonObject([&](JsonWriter& json) {
-            json.Field("address", address.address.view());
-            json.Field("coin", coin);
-            json.Field("tag", address.tag.view());
-            json.Field("url", "");
-          })};
+ApiResponse DepositAddressResponse(EndpointId endpoint, const std::string& coin,
+                                   const PaymentAddress& address) {
+  const bool is_list = endpoint == EndpointId::kDepositAddressList;
+  const std::string object = JsonObject([&](JsonWriter& json) {
+    json.Field("address", address.address.view());
+    json.Field("coin", coin);
+    json.Field("tag", address.tag.view());
+    is_list ? json.Field("isDefault", 1) : json.Field("url", "");
+  });
+  return {.body = is_list ? "[" + object + "]" : object};
 }
 
 // Binance lists an address once for each coin.
@@ -87,6 +103,7 @@ void CapitalEndpoints::Submit(const ApiCall& call, const CommandBytes& command) 
 void CapitalEndpoints::ShowDepositAddress(const ApiCall& original, ParameterReader& reader) {
   const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
   const NetworkName network = ReadNetworkOf(reader, asset);
+  reader.Forbid("amount");  // only a Lightning invoice has one
   if (!ValidateParameters(original, reader)) {
     return;
   }
@@ -97,7 +114,7 @@ void CapitalEndpoints::ShowDepositAddress(const ApiCall& original, ParameterRead
   const auto respond = [this, call, coin = asset.name, network](const QueryResponse& response) {
     for (const CustodyRows::Address& row : response.custody.addresses) {
       if (row.listed_ns == 0 && row.address.network == network) {
-        return call.reply->Send(DepositAddressResponse(coin, row.address));
+        return call.reply->Send(DepositAddressResponse(call.endpoint->id, coin, row.address));
       }
     }
     AssignAddress(call, coin, network);
@@ -115,9 +132,9 @@ void CapitalEndpoints::AssignAddress(const ApiCall& call, const std::string& coi
     return;
   }
   const auto fill = [&](auto& codec) { codec.putNetwork(network.bytes.data()); };
-  const auto respond = [this, coin](const CommandOutcome& outcome) {
+  const auto respond = [this, coin, endpoint = call.endpoint->id](const CommandOutcome& outcome) {
     if (outcome.address != nullptr) {
-      return DepositAddressResponse(coin, *outcome.address);
+      return DepositAddressResponse(endpoint, coin, *outcome.address);
     }
     // Without a rejection, a copy of this request has just assigned the address; a retry finds it.
     return WalletRejection(state_.reference, outcome)
@@ -139,6 +156,10 @@ void CapitalEndpoints::Withdraw(const ApiCall& call, ParameterReader& reader) {
   if (reader.Integer("walletType").value_or(0) != 0) {
     reader.Fail(ErrorKind::kInvalidParameter, "walletType");  // there is no funding wallet
   }
+  // Neither changes the payment. Addresses have no names, and the flag concerns only transfers
+  // that bypass the network.
+  reader.Ignore("name");
+  static_cast<void>(reader.Boolean("transactionFeeFlag"));
   if (!ValidateParameters(call, reader)) {
     return;
   }

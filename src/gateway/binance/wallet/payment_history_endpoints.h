@@ -11,6 +11,8 @@ class PaymentHistoryEndpoints : public EndpointGroup {
 
   void Deposits(const ApiCall& call, ParameterReader& reader);
   void Withdrawals(const ApiCall& call, ParameterReader& reader);
+  // The same deposits or withdrawals, with the same ids, but only those of fiat currencies.
+  void FiatOrders(const ApiCall& call, ParameterReader& reader);
   void WalletTransfers(const ApiCall& call, ParameterReader& reader, bool to_futures);
 };
 

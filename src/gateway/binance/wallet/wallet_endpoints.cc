@@ -3,11 +3,22 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "auth/key_store.h"
+#include "base/limits.h"
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/wallet/wallet_requests.h"
+#include "lockstep_sbe/AccountStatus.h"
+#include "protocol/custody.h"
 #include "protocol/decimal.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -26,7 +37,7 @@ void WriteCoin(JsonWriter& json, const AssetInfo& asset, const std::vector<Netwo
   json.Field("withdrawAllEnable", std::ranges::any_of(networks, &NetworkTerms::withdraw_enabled));
   json.DecimalField("free", balance.free, asset.scale);
   json.DecimalField("locked", balance.locked, asset.scale);
-  json.Field("isLegalMoney", false);
+  json.Field("isLegalMoney", IsFiat(asset));
   json.Field("trading", true);
   json.ObjectsField("networkList", networks, [&](const NetworkTerms& terms) {
     json.Field("network", terms.network.view());
@@ -98,6 +109,68 @@ void WalletEndpoints::ApiRestrictions(const ApiCall& call, ParameterReader& read
       json.Field(feature, false);
     }
   });
+}
+
+void WalletEndpoints::AccountInfo(const ApiCall& call, ParameterReader& reader) {
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  RespondWithProfile(call, [](JsonWriter& json, const AccountProfileInfo& profile) {
+    json.BeginObject();
+    json.Field("vipLevel", profile.tier);
+    json.Field("isMarginEnabled", false);
+    json.Field("isFutureEnabled", true);
+    json.Field("isOptionsEnabled", false);
+    json.Field("isPortfolioMarginRetailEnabled", false);
+    json.EndObject();
+  });
+}
+
+void WalletEndpoints::AccountStatus(const ApiCall& call, ParameterReader& reader) {
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const auto respond = [call](const QueryResponse& response) {
+    const bool is_frozen = response.account_status == sbe::AccountStatus::DISABLED;
+    call.SendObject([&](JsonWriter& json) {
+      json.Field("data", std::string_view(is_frozen ? "Frozen" : "Normal"));
+    });
+  };
+  if (!queries_.QueryAccount(call.identity.account, call.received_ns, respond)) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+void WalletEndpoints::UserAssets(const ApiCall& call, ParameterReader& reader) {
+  // An unknown asset is no error, because another cluster may have it.
+  const std::string name(reader.Optional("asset").value_or(""));
+  if (reader.Boolean("needBtcValuation").value_or(false)) {
+    reader.Fail(ErrorKind::kInvalidParameter, "needBtcValuation");
+  }
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const auto write = [this, name](JsonWriter& json, const AssetBalance& balance) {
+    const AssetInfo& asset = state_.reference.assets().at(balance.asset);
+    if (name.empty() || name == asset.name) {
+      json.BeginObject();
+      json.Field("asset", asset.name);
+      json.DecimalField("free", balance.free, asset.scale);
+      json.DecimalField("locked", balance.locked, asset.scale);
+      json.Field("freeze", "0");
+      json.Field("ipoable", "0");
+      json.Field("btcValuation", "0");  // as on Binance, unless the request asks for it
+      json.EndObject();
+    }
+  };
+  const auto respond = [call, write](const QueryResponse& response) {
+    call.SendJson([&](JsonWriter& json) {
+      json.List(response.balances, [&](const AssetBalance& balance) { write(json, balance); });
+    });
+  };
+  if (!queries_.QueryBalances(call.identity.account, call.received_ns, respond)) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
 }
 
 void WalletEndpoints::AssetDetail(const ApiCall& call, ParameterReader& reader) {

@@ -13,6 +13,10 @@ class WalletEndpoints : public EndpointGroup {
   // Reports maintenance while this node refuses commands: its disk has failed, or it is stopping.
   void SystemStatus(const ApiCall& call, ParameterReader& reader);
   void ApiRestrictions(const ApiCall& call, ParameterReader& reader);
+  void AccountInfo(const ApiCall& call, ParameterReader& reader);
+  void AccountStatus(const ApiCall& call, ParameterReader& reader);
+  // The spot balances that are not 0.
+  void UserAssets(const ApiCall& call, ParameterReader& reader);
   // Covers one asset, or all of this cluster. An unknown asset gives an empty object.
   void AssetDetail(const ApiCall& call, ParameterReader& reader);
   // All assets with their networks; an empty list until any asset has custody terms.

@@ -1,17 +1,26 @@
 #include "gateway/binance/wallet/wallet_requests.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "base/limits.h"
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/endpoint_group.h"
 #include "gateway/binance/common/history_range.h"
+#include "history/api/books.h"
+#include "history/api/history.h"
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "protocol/decimal.h"
+#include "protocol/reference_data.h"
 
 namespace lockstep {
 namespace {
@@ -46,6 +55,12 @@ constexpr auto kWalletErrors = std::to_array<WalletError>({
      "No deposit address is available. Please try again in one minute."},
 });
 
+// ccxt asks fiat/orders, and no other endpoint, for the deposits and withdrawals of these.
+constexpr auto kFiatCodes = std::to_array<std::string_view>(
+    {"AED", "ARS", "AUD", "BRL", "CAD", "CHF", "CZK", "DKK", "EUR", "GBP", "GHS",
+     "HKD", "HUF", "INR", "JPY", "KES", "KZT", "MXN", "NGN", "NOK", "NZD", "PEN",
+     "PHP", "PLN", "RUB", "SEK", "TRY", "UAH", "UGX", "USD", "VND", "ZAR"});
+
 }  // namespace
 
 ApiError MakeWalletError(sbe::RejectReason::Value reason) {
@@ -74,6 +89,8 @@ std::optional<ApiResponse> WalletRejection(const ReferenceData& reference,
   }
   return std::nullopt;
 }
+
+bool IsFiat(const AssetInfo& asset) { return std::ranges::binary_search(kFiatCodes, asset.name); }
 
 AssetInfo ReadCoin(ParameterReader& reader, const ReferenceData& reference, std::string_view name) {
   const AssetInfo* const asset = reference.FindAsset(reader.Mandatory(name));

@@ -26,6 +26,9 @@ namespace lockstep {
 [[nodiscard]] std::optional<ApiResponse> WalletRejection(const ReferenceData& reference,
                                                          const CommandOutcome& outcome);
 
+// Returns whether the asset has the ISO 4217 code of a currency that Binance's clients treat as fiat.
+[[nodiscard]] bool IsFiat(const AssetInfo& asset);
+
 // Returns an asset without a name after an error.
 [[nodiscard]] AssetInfo ReadCoin(ParameterReader& reader, const ReferenceData& reference,
                                  std::string_view name);
