@@ -312,7 +312,7 @@ def walk_wallet(call, operator):
     page = {"startTime": 0, "endTime": now_ms() + 1000, "limit": 1}
     assert call("deposits", coin="BTC", status=1, txId="one", offset=0, **page)
     assert [one["transferType"] for one in call("deposits", coin="BTC", includeSource=True)] == [0, 1]
-    operator.signed("POST", "/admin/v1/asset", name="EUR", scale=2)
+    operator.signed("POST", "/admin/v1/asset", asset="EUR", scale=2)
     operator.signed("POST", "/admin/v1/deposit", accountId=call("account")["uid"], asset="EUR", amount=5, source=70, number=1)
     assert call("fiatOrders", transactionType=0, beginTime=0, endTime=now_ms() + 1000, page=1, rows=5)["total"] == 1
     assert call("withdrawals", coin="BTC", status=1, withdrawOrderId="mine", idList=withdrawal["id"], offset=0, **page)

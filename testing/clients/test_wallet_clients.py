@@ -66,7 +66,7 @@ class Venue:
 def standalone():
     running = Exchange()
     venue = Venue(running.address, running.keys, Rest(running.address, running.keys["admin"]), [{}])
-    venue.admin("POST", "asset", name="EUR", scale=2)
+    venue.admin("POST", "asset", asset="EUR", scale=2)
     yield venue.live()
     assert running.stop() == 0
 

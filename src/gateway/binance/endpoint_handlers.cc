@@ -48,6 +48,12 @@ EndpointHandler FixedResponse(std::string_view body) {
   };
 }
 
+// These parameters belong to a transfer between clusters.
+void ForbidClusterNames(ParameterReader& reader) {
+  reader.Forbid("fromSymbol");
+  reader.Forbid("toSymbol");
+}
+
 }  // namespace
 
 EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& feed,
@@ -262,6 +268,7 @@ void EndpointHandlers::UniversalTransferHistory(const ApiCall& call, ParameterRe
   reader.Ignore("toAccount");
   const auto type = reader.Optional("type");
   if (type == "MAIN_UMFUTURE" || type == "UMFUTURE_MAIN") {
+    ForbidClusterNames(reader);
     return payments_.WalletTransfers(call, reader, type == "MAIN_UMFUTURE");
   }
   transfer_.History(call, reader);
@@ -270,6 +277,7 @@ void EndpointHandlers::UniversalTransferHistory(const ApiCall& call, ParameterRe
 void EndpointHandlers::UniversalTransfer(const ApiCall& call, ParameterReader& reader) {
   const auto type = reader.Optional("type");
   if (type == "MAIN_UMFUTURE" || type == "UMFUTURE_MAIN") {
+    ForbidClusterNames(reader);
     return settings_.TransferWallet(call, reader, type == "MAIN_UMFUTURE");
   }
   transfer_.Transfer(call, reader);
