@@ -179,7 +179,7 @@ def test_a_history_needs_the_custody_cluster_but_no_other(clusters, edge):
         return [Decimal(one["amount"]) for one in response.json()] if response.ok else response.status_code, response.headers.get("X-Lockstep-Missing")
 
     assert amounts(cluster="A") == ([5, 3, 1], None)
-    clusters.kill(("A", 0))
+    clusters.kill("A0")
     assert amounts() == ([6, 4, 2, 500], "A")
-    clusters.kill(("B", 0))
+    clusters.kill("B0")
     assert amounts() == (503, None)
