@@ -505,6 +505,18 @@
       <validValue name="OWN">12</validValue>
       <validValue name="DISOWN">13</validValue>
     </enum>
+    <enum name="OpeningFact" encodingType="uint8" description="What an OpeningReport says. The ROOM values give what is still free as their amount">
+      <validValue name="NONE">0</validValue>
+      <validValue name="APPROVED">1</validValue>
+      <validValue name="CREDITED">2</validValue>
+      <validValue name="CREDITED_BEFORE">3</validValue>
+      <validValue name="DEPOSIT_ROOM">4</validValue>
+      <validValue name="ACCOUNT_ROOM">5</validValue>
+      <validValue name="RECEIPT_ROOM">6</validValue>
+      <validValue name="ADDRESS_ROOM">7</validValue>
+      <validValue name="ASSET_ROOM">8</validValue>
+      <validValue name="SYMBOL_ROOM">9</validValue>
+    </enum>
     <enum name="TimelineRowKind" encodingType="uint8" description="What a TimelineRow describes: see TimelineFact in src/protocol/timeline/timeline.h">
       <validValue name="NONE">0</validValue>
       <validValue name="PAIR">1</validValue>
@@ -1605,6 +1617,32 @@
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="openInterest" id="3" type="int64"/>
     <field name="mark" id="4" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="ApproveOpening" id="64" description="Since rules 9. Allows the opening balances of one plan to be credited">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="planHigh" id="2" type="uint64" description="With planLow: a hash of all balances, against which the gateway checks each one"/>
+    <field name="planLow" id="3" type="uint64"/>
+  </sbe:message>
+  <sbe:message name="CreditOpening" id="65" description="Since rules 9. Credits the balance that a customer brings from another system, once for each account and asset">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="planHigh" id="2" type="uint64"/>
+    <field name="planLow" id="3" type="uint64"/>
+    <field name="targetAccount" id="4" type="uint64"/>
+    <field name="amount" id="5" type="int64"/>
+    <field name="asset" id="6" type="uint32"/>
+    <field name="reserved" id="7" type="uint32"/>
+    <field name="name" id="8" type="Name16" description="Of the import"/>
+  </sbe:message>
+  <sbe:message name="OpeningReport" id="67" description="The last event of ApproveOpening and CreditOpening, and a row of an OPENING query">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="targetAccount" id="3" type="uint64"/>
+    <field name="amount" id="4" type="int64"/>
+    <field name="asset" id="5" type="uint32"/>
+    <field name="fact" id="6" type="OpeningFact"/>
+    <field name="reserved8" id="7" type="uint8"/>
+    <field name="reserved16" id="8" type="uint16"/>
   </sbe:message>
 
   <sbe:message name="SessionStep" id="37" description="Since rules 8, from the FIX gateway only. One step of a durable session. Its request id is 0">

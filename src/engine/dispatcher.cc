@@ -13,6 +13,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
+#include "engine/commands/opening_commands.h"
 #include "engine/commands/request_priority.h"
 #include "engine/config/engine_limits.h"
 #include "engine/config/fair_limits.h"
@@ -486,6 +487,10 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
       return house_.CollectFunds(command);
     case sbe::ClosePositions::sbeTemplateId():
       return house_.ClosePositions();
+    case sbe::ApproveOpening::sbeTemplateId():
+      return OpeningCommands(parts_.state, parts_.current, parts_.events).Approve(command);
+    case sbe::CreditOpening::sbeTemplateId():
+      return OpeningCommands(parts_.state, parts_.current, parts_.events).Credit(command);
     default:
       return FamilyOf(template_id) == CommandFamily::kContract ? contracts_.Execute(command)
                                                                : RejectReason::UNKNOWN_COMMAND;

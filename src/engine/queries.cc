@@ -13,6 +13,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
+#include "engine/commands/opening_commands.h"
 #include "engine/custody_queries.h"
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
@@ -108,6 +109,10 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
   }
   if (context.account == 0 && kind == kReceipt) {
     return QueryReceipt(state_, events_, codec.orderId(), codec.getOrigClientOrderIdAsStringView());
+  }
+  if (context.account == 0 && OpeningCommands::Serves(kind)) {
+    return OpeningCommands(parts_.state, parts_.current, parts_.events)
+        .Query(kind, codec.getOrigClientOrderIdAsStringView(), after);
   }
   if (context.account == 0 && kind == kRisk) {
     return QueryRisk(parts_, after, codec.orderId());

@@ -26,6 +26,7 @@
 #include "lockstep_sbe/MarginRow.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OpenInterestRow.h"
+#include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PositionsClosed.h"
@@ -181,6 +182,7 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::PositionsClosed::sbeTemplateId():
     case sbe::TimelineReport::sbeTemplateId():
     case sbe::TimelineRow::sbeTemplateId():
+    case sbe::OpeningReport::sbeTemplateId():
       Hold(template_id, message);
       break;
     default:

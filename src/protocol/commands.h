@@ -14,6 +14,7 @@
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
 #include "lockstep_sbe/AmendOrder.h"
+#include "lockstep_sbe/ApproveOpening.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllAfter.h"
@@ -28,6 +29,7 @@
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/CreditDeposit.h"
+#include "lockstep_sbe/CreditOpening.h"
 #include "lockstep_sbe/DelistContract.h"
 #include "lockstep_sbe/DelistSymbol.h"
 #include "lockstep_sbe/Deposit.h"
@@ -238,6 +240,11 @@ inline constexpr std::array kRows = {
     CommandRow(ShapeOf<sbe::TimelineStep>(1), kRulesOfTimelines, kTimeline, {0, kPermissionAdmin},
                kNoMessage, sbe::TimelineStep::symbolEncodingOffset(),
                sbe::TimelineStep::targetAccountEncodingOffset(), kPasses),
+    CommandRow(ShapeOf<sbe::ApproveOpening>(0), kRulesOfOpeningBalances, kCustody,
+               {0, kPermissionAdmin}, kNoMessage, kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::CreditOpening>(0), kRulesOfOpeningBalances, kCustody,
+               {0, kPermissionAdmin}, kNoMessage, kNoField,
+               sbe::CreditOpening::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::SessionStep>(2), kRulesOfSessions, kSession,
                {kPermissionRead | kPermissionTrade, 0}, kNoMessage, kNoField, kNoField,
                kAsItsPayload),

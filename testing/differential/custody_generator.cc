@@ -126,6 +126,9 @@ std::string CustodyGenerator::AnyCommand(const model::ModelEngine& model) {
                    {"asset", RandomAsset()},
                    {"amount", RandomAmount()}});
   }
+  if (choice == 99) {
+    return RandomOpening();
+  }
   return choice < 97 ? RandomCollection() : LineOf({"close_positions", {"account", account}});
 }
 
@@ -174,6 +177,19 @@ std::string CustodyGenerator::RandomCollection() {
                  {"symbol", random_.Between(0, 4)},
                  {"amount", RandomAmount()},
                  RandomStamp()});
+}
+
+std::string CustodyGenerator::RandomOpening() {
+  const LineItem plan("plan_low", random_.Between(1, 2));
+  if (random_.Chance(25)) {
+    return LineOf({"approve_opening", plan, RandomStamp()});
+  }
+  return LineOf({"credit_opening",
+                 plan,
+                 {"target", RandomAccount()},
+                 {"asset", RandomAsset()},
+                 {"amount", random_.Chance(70) ? 5 : RandomAmount()},
+                 {"name", RandomNetwork()}});
 }
 
 std::string CustodyGenerator::RandomStamp() {

@@ -32,6 +32,7 @@ class CustodyGenerator {
   std::string RandomTerms();
   std::string RandomAdvance(const model::CustodyState& custody);
   std::string RandomCollection();
+  std::string RandomOpening();
   std::string RandomStamp();
   std::string RandomAddress(std::int64_t choices);
   std::string RandomNetwork();

@@ -39,6 +39,10 @@ Reason Custody::Execute(Command command) {
       return TransferInternally(command);
     case sbe::CollectFunds::SBE_TEMPLATE_ID:
       return Collect(command);
+    case sbe::ApproveOpening::SBE_TEMPLATE_ID:
+      return ApproveOpening(command);
+    case sbe::CreditOpening::SBE_TEMPLATE_ID:
+      return CreditOpening(command);
     default:
       return ClosePositions();
   }
@@ -98,6 +102,7 @@ Custody::Rows Custody::CountRows() const {
   }
   rows.totals = totals.size() + state_.moved_alone.size();
   rows.receipts += state_.proposals.size();
+  rows.receipts += state_.opening_plans.size() + state_.openings.size();
   return rows;
 }
 

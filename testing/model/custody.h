@@ -2,6 +2,7 @@
 //
 // Where to look: terms, addresses and queries: custody.cc. Deposits, withdrawals and internal
 // transfers: custody_payments.cc. Collections and ClosePositions: custody_house.cc.
+// Opening balances: custody_opening.cc.
 // Lifetime: the model creates a temporary instance for each call.
 #pragma once
 
@@ -98,6 +99,9 @@ class Custody {
   void ReportFund(const Fund& fund);
   [[nodiscard]] Reason Collect(Command command);
   [[nodiscard]] Reason ClosePositions();
+
+  [[nodiscard]] Reason ApproveOpening(Command command);
+  [[nodiscard]] Reason CreditOpening(Command command);
 
   ModelEngine& engine_;
   CustodyState& state_;

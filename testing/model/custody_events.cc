@@ -3,6 +3,7 @@
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/HouseFunds.h"
+#include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PositionsClosed.h"
 #include "testing/model/event_writer.h"
@@ -60,6 +61,16 @@ void EventWriter::PositionsClosed(std::uint32_t remaining) {
   Header(event, {context_.account});
   Reply(event, {});
   event.remainingCount(remaining);
+  Add(bytes, event);
+}
+
+void EventWriter::OpeningReport(sbe::OpeningFact::Value fact, std::uint64_t account,
+                                std::uint32_t asset, std::int64_t amount) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::OpeningReport>(bytes, sizeof(bytes));
+  Header(event, {context_.account});
+  Reply(event, {});
+  event.targetAccount(account).amount(amount).asset(asset).fact(fact);
   Add(bytes, event);
 }
 

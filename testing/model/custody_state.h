@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -52,6 +53,9 @@ struct CustodyState {
   std::int64_t horizon_s = 0;
   std::int64_t last_undated_ns = 0;  // when such a deposit was credited
   std::int64_t last_dated_ns = 0;
+  std::set<std::pair<std::uint64_t, std::uint64_t>> opening_plans;
+  // The import's name and the amount, by account and asset.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, std::pair<std::string, std::int64_t>> openings;
 
   // Whether the payment's external id or client id is still recognised.
   [[nodiscard]] bool KnowsIdOf(const Payment& payment) const {

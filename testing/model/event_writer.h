@@ -16,6 +16,7 @@
 #include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/Liquidity.h"
+#include "lockstep_sbe/OpeningFact.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/TransferState.h"
 #include "protocol/commands.h"
@@ -224,6 +225,8 @@ class EventWriter {
   void HouseFunds(sbe::LedgerBook::Value book, std::uint32_t asset, std::uint32_t contract,
                   Wide balance, Wide collectable);
   void PositionsClosed(std::uint32_t remaining);
+  void OpeningReport(sbe::OpeningFact::Value fact, std::uint64_t account, std::uint32_t asset,
+                     std::int64_t amount);
 
   // ---- durable_sessions.cc ----
   void Session(const SessionEvent& fields, bool image);

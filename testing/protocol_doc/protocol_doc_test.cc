@@ -32,7 +32,8 @@ const std::set<std::string> kNotOnTheWire = {
     "TransferBack", "TransferReport",  "FundsMissing",  "TransferRow",    "TransferPair",
     "MoveSymbol",   "ImportChunk",     "ImportAhead",   "MoveReport",     "SymbolPart",
     "MarginRow",    "OpenInterestRow", "TimelineStep",  "TimelineReport", "TimelineRow",
-    "SessionStep",  "SessionEvent",    "CommitRecords"};
+    "SessionStep",  "SessionEvent",    "CommitRecords", "ApproveOpening", "CreditOpening",
+    "OpeningReport"};
 // Only the HTTP gateways and history use these.
 const std::set<std::string> kCustodyMessages = {
     "SetCustodyTerms", "AddDepositAddress", "AssignDepositAddress", "ListWithdrawalAddress",

@@ -28,6 +28,7 @@
 #include "lockstep_sbe/MarginRow.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OpenInterestRow.h"
+#include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
@@ -78,7 +79,7 @@ void AddCustodyRow(const PrivateEvent& event, CustodyRows& rows) {
     rows.terms.push_back({TakeNetworkTerms(row), row.unusedAddresses()});
   } else if (event.template_id == sbe::AddressReport::sbeTemplateId()) {
     auto row = Decode<sbe::AddressReport>(event.message());
-    rows.addresses.push_back({TakePaymentAddress(row), row.listedNs()});
+    rows.addresses.push_back({TakePaymentAddress(row), row.listedNs(), event.account});
   } else if (event.template_id == sbe::PaymentReport::sbeTemplateId()) {
     rows.withdrawals.push_back(DecodePayment(event.message()));
   } else if (event.template_id == sbe::HouseFunds::sbeTemplateId()) {
@@ -257,6 +258,12 @@ bool EngineQueries::QueryReceipt(std::uint64_t withdrawal, std::string_view depo
                 received_ns, std::move(done));
 }
 
+bool EngineQueries::QueryOpening(QueryKind kind, std::string_view name, std::uint64_t skip,
+                                 std::int64_t received_ns, Done done) {
+  return Submit(AccountId(), {.kind = kind, .after_order_id = skip, .name = name}, received_ns,
+                std::move(done));
+}
+
 bool EngineQueries::QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
                                    Done done) {
   return Submit(AccountId(),
@@ -366,6 +373,12 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.migration.rows.push_back(
           HexEncode(std::as_bytes(std::span(std::as_const(row).part(), kSymbolPartBytes))));
       response.migration.after = row.place();
+      break;
+    }
+    case sbe::OpeningReport::sbeTemplateId(): {
+      const auto row = Decode<sbe::OpeningReport>(event.message());
+      response.opening.push_back(
+          {row.fact(), AccountId(row.targetAccount()), AssetId(row.asset()), row.amount()});
       break;
     }
     case sbe::QueryEnd::sbeTemplateId(): {

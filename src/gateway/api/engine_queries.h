@@ -22,6 +22,7 @@
 #include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/LedgerBook.h"
+#include "lockstep_sbe/OpeningFact.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "protocol/custody.h"
 #include "protocol/query_kind.h"
@@ -116,6 +117,7 @@ struct CustodyRows {
   struct Address {
     PaymentAddress address;
     std::int64_t listed_ns;  // 0: a deposit address
+    AccountId account = {};
   };
   struct Fund {
     sbe::LedgerBook::Value book;
@@ -165,6 +167,14 @@ struct TimelineRows {
   std::uint64_t place = 0;  // of the last fact
 };
 
+// The schema's OpeningReport.
+struct OpeningRow {
+  sbe::OpeningFact::Value fact;
+  AccountId account;
+  AssetId asset;
+  std::int64_t amount;
+};
+
 struct QueryResponse {
   std::vector<AccountRow> accounts;
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
@@ -182,6 +192,7 @@ struct QueryResponse {
   CustodyRows custody;
   RiskRows risk;
   TimelineRows timeline;
+  std::vector<OpeningRow> opening;
 };
 
 // Decodes a MoveReport.
@@ -228,6 +239,9 @@ class EngineQueries final : public EgressSession {
   // Both set `timeline`. A `withdrawal` of 0 selects the deposit.
   [[nodiscard]] bool QueryTimeline(std::uint64_t place, std::int64_t received_ns, Done done);
   [[nodiscard]] bool QueryReceipt(std::uint64_t withdrawal, std::string_view deposit,
+                                  std::int64_t received_ns, Done done);
+  // Sets `opening`, or for kDepositAddresses `custody`; also `rows` and `more`.
+  [[nodiscard]] bool QueryOpening(QueryKind kind, std::string_view name, std::uint64_t skip,
                                   std::int64_t received_ns, Done done);
   // Sets `migration`.
   [[nodiscard]] bool QueryMigration(const MigrationQuery& query, std::int64_t received_ns,

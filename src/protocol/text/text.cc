@@ -112,7 +112,7 @@ bool MayHaveStamp(const MessageText& message) {
   const std::uint16_t id = message.shape.template_id;
   return id == sbe::Deposit::sbeTemplateId() || id == sbe::Withdraw::sbeTemplateId() ||
          id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId() ||
-         id == sbe::TimelineStep::sbeTemplateId();
+         id == sbe::TimelineStep::sbeTemplateId() || id == sbe::ApproveOpening::sbeTemplateId();
 }
 
 std::span<const TrailerField> TrailerFields(const MessageText& message) {

@@ -63,6 +63,10 @@ enum class AdminEndpointId : std::uint8_t {
   kTimelineStep,
   kRenameAsset,
   kSymbolDelisting,
+  kImportState,
+  kApproveImport,
+  kImportBalances,
+  kImportAddresses,
 };
 
 // Where a Coordinator sends a request.
