@@ -123,6 +123,25 @@ UserAccount OpenAccount(Vault::Transaction& transaction, std::string label) {
   return account;
 }
 
+void AssumeUnusedAccounts(Vault::Transaction& transaction, std::size_t count) {
+  constexpr std::uint64_t kIdsPerPrefix = 100;
+  const std::uint64_t first = NextAccount(transaction);
+  bool may_be_reserved = true;
+  for (std::uint64_t id = first; id < first + count && transaction.status().ok(); ++id) {
+    // A later reservation writes the next id, and so conflicts with this transaction.
+    if (id == first || id % kIdsPerPrefix == 0) {
+      const auto reserved =
+          transaction.store().List(KeyRecordName(ReservationChangeName(id / kIdsPerPrefix)), "", 1);
+      may_be_reserved = !reserved || !reserved->empty();
+    }
+    if (!may_be_reserved) {
+      transaction.AssumeAbsent(KeyRecordName(ReservationChangeName(id)));
+    }
+    transaction.AssumeAbsent(KeyRecordName(SubjectOf(AccountChangeName(id))));
+    transaction.AssumeAbsent(OwnerRecordName(id));
+  }
+}
+
 std::optional<std::int64_t> IssueOf(Vault::Transaction& transaction, std::uint64_t account) {
   const auto record = ReadKeyRecord(transaction, AccountChangeName(account));
   const auto issued =

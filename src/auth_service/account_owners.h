@@ -6,6 +6,7 @@
 // Threads: any.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -19,6 +20,8 @@ namespace lockstep {
 
 // Issues the next id, and announces it to the gateways.
 [[nodiscard]] UserAccount OpenAccount(Vault::Transaction& transaction, std::string label);
+// Saves the reads of the next `count` calls of OpenAccount and RecordOwner, through AssumeAbsent.
+void AssumeUnusedAccounts(Vault::Transaction& transaction, std::size_t count);
 // The id at which OpenAccount continues.
 [[nodiscard]] std::uint64_t NextAccount(Vault::Transaction& transaction);
 void ContinueAccountsAbove(Vault::Transaction& transaction, std::uint64_t account);

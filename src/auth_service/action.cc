@@ -12,6 +12,10 @@ void WriteAction(JsonWriter& json, std::string_view kind, const Caller& caller,
   if (!caller.peer.empty()) {
     json.Field("peer", caller.peer);
   }
+  if (caller.operator_account != 0) {
+    json.Field("operator", caller.operator_account);
+    json.Field("key", caller.operator_key);
+  }
   json.Field("user", user);
   json.Field("act", action);
 }

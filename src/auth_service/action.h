@@ -23,6 +23,9 @@ struct Caller {
   bool has_password = false;
   std::uint64_t only_account = 0;
   std::int64_t login_ms = 0;  // when that session began
+  // For an operator's request: the account, and the API key or the session.
+  std::uint64_t operator_account = 0;
+  std::string operator_key = {};
 };
 
 // Names and values of the request's parameters. Never a password, a code, a token or a secret.

@@ -207,7 +207,7 @@ class Repair {
         std::ranges::count(user->credential_changes_ms, known.credentials_ms) == 0) {
       // The store has gone back to earlier credentials, which a thief may know and have used.
       NoteCredentialChange(*user, known.credentials_ms);
-      user->password.clear();
+      SetPassword(*user, "");
       EndSessions(transaction, *user, [](const UserSession&) { return true; });
       for (const std::string& api_key : std::vector(user->keys)) {
         if (auto key = ReadKeyRecord(transaction, api_key);

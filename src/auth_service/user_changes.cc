@@ -1,5 +1,6 @@
 #include "auth_service/user_changes.h"
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -73,6 +74,32 @@ void NoteCredentialChange(User& user, std::int64_t time_ms) {
     changes.erase(changes.begin());
   }
   changes.push_back(time_ms);
+}
+
+// Each change gets a time of its own, so that a gateway's copy shows whether the store has seen it.
+void AnnounceNewCredentials(Vault::Transaction& transaction, User& user, std::int64_t hold_ms) {
+  std::int64_t time_ms = transaction.NowMs();
+  for (const std::int64_t earlier_ms : user.credential_changes_ms) {
+    time_ms = std::max(time_ms, earlier_ms + 1);
+  }
+  NoteCredentialChange(user, time_ms);
+  if (hold_ms != 0) {
+    user.held_until_ms = std::max(user.held_until_ms, transaction.NowMs() + hold_ms);
+  }
+  AnnounceStanding(transaction, user);
+}
+
+void SetPassword(User& user, std::string hash) {
+  user.password = std::move(hash);
+  user.password_code = {};
+  user.is_new = false;
+}
+
+bool HasValidPasswordCode(Vault::Transaction& transaction, const User& user) {
+  // A log that has gone back may have forgotten that the code was used.
+  const PasswordCode& code = user.password_code;
+  return !code.hash.empty() && transaction.NowMs() < code.expires_ms &&
+         code.timeline == transaction.Timeline();
 }
 
 void SetUserDisabled(Vault::Transaction& transaction, User& user, bool disabled) {

@@ -36,6 +36,11 @@ void RevokeKey(Vault::Transaction& transaction, User* user, ApiKey key);
 void AnnounceStanding(Vault::Transaction& transaction, const User& user);
 // Notes the time of a change of password or authenticator. The caller announces the standing.
 void NoteCredentialChange(User& user, std::int64_t time_ms);
+// Notes such a change, suspends withdrawals for `hold_ms`, and announces the standing.
+void AnnounceNewCredentials(Vault::Transaction& transaction, User& user, std::int64_t hold_ms = 0);
+// Also ends the user's one-time code. An empty hash leaves the user without a password.
+void SetPassword(User& user, std::string hash);
+[[nodiscard]] bool HasValidPasswordCode(Vault::Transaction& transaction, const User& user);
 // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
 void SetUserDisabled(Vault::Transaction& transaction, User& user, bool disabled);
 // Removes the roles that the user no longer has from the keys, and ends the sessions with one. A key

@@ -1,5 +1,6 @@
 #include "auth_service/user_records.h"
 
+#include <type_traits>
 #include <utility>
 
 #include "base/assert.h"
@@ -19,6 +20,19 @@ Record FromVault(std::string_view text, const Read& read) {
   return std::move(*record);
 }
 
+// An import writes millions of fields, and the log takes records at a limited rate.
+template <class Value>
+void FieldIfSet(JsonWriter& json, std::string_view name, const Value& value) {
+  if (value == Value()) {
+    return;
+  }
+  if constexpr (std::is_same_v<Value, std::vector<std::string>>) {
+    json.ListField(name, value);
+  } else {
+    json.Field(name, value);
+  }
+}
+
 }  // namespace
 
 std::string UserRecordName(std::string_view user) { return kUserRecords + std::string(user); }
@@ -27,23 +41,25 @@ std::string KeyRecordName(std::string_view api_key) { return kKeyRecords + std::
 std::string ToJson(const User& user) {
   return JsonObject([&](JsonWriter& json) {
     json.Field("name", user.name);
-    json.Field("password", user.password);
+    FieldIfSet(json, "password", user.password);
     json.Field("created", user.created_ms);
-    json.Field("operator", user.is_operator);
-    json.Field("roles", user.roles);
-    json.Field("disabled", user.is_disabled);
-    json.Field("heldUntil", user.held_until_ms);
-    json.Field("totp", user.totp_secret);
-    json.Field("offeredTotp", user.offered_totp_secret);
-    json.Field("totpStep", user.totp_step);
-    json.ListField("recovery", user.recovery_hashes);
-    json.ObjectsField("credentialChanges", user.credential_changes_ms,
-                      [&](std::int64_t time_ms) { json.Field("time", time_ms); });
+    FieldIfSet(json, "operator", user.is_operator);
+    FieldIfSet(json, "roles", user.roles);
+    FieldIfSet(json, "disabled", user.is_disabled);
+    FieldIfSet(json, "heldUntil", user.held_until_ms);
+    FieldIfSet(json, "totp", user.totp_secret);
+    FieldIfSet(json, "offeredTotp", user.offered_totp_secret);
+    FieldIfSet(json, "totpStep", user.totp_step);
+    FieldIfSet(json, "recovery", user.recovery_hashes);
+    if (!user.credential_changes_ms.empty()) {
+      json.ObjectsField("credentialChanges", user.credential_changes_ms,
+                        [&](std::int64_t time_ms) { json.Field("time", time_ms); });
+    }
     json.ObjectsField("accounts", user.accounts, [&](const UserAccount& account) {
       json.Field("id", account.id);
       json.Field("label", account.label);
       json.Field("opened", account.opened_ms);
-      json.Field("attached", account.is_attached);
+      FieldIfSet(json, "attached", account.is_attached);
     });
     json.ObjectsField("sessions", user.sessions, [&](const UserSession& session) {
       json.Field("id", session.id);
@@ -58,8 +74,14 @@ std::string ToJson(const User& user) {
       json.Field("permissions", session.permissions);
       json.Field("opened", session.opened_ms);
     });
-    json.ListField("keys", user.keys);
-    json.Field("keyShareFull", user.key_share_full_ms);
+    FieldIfSet(json, "keys", user.keys);
+    FieldIfSet(json, "keyShareFull", user.key_share_full_ms);
+    FieldIfSet(json, "import", user.import_name);
+    FieldIfSet(json, "new", user.is_new);
+    FieldIfSet(json, "code", user.password_code.hash);
+    FieldIfSet(json, "codeEnd", user.password_code.expires_ms);
+    FieldIfSet(json, "codeTimeline", user.password_code.timeline);
+    FieldIfSet(json, "resets", user.reset_requests);
   });
 }
 
@@ -102,26 +124,34 @@ User UserFromJson(std::string_view text) {
     });
     fields.Take("keys", user.keys);
     fields.Take("keyShareFull", user.key_share_full_ms);
+    fields.Take("import", user.import_name);
+    fields.Take("new", user.is_new);
+    fields.Take("code", user.password_code.hash);
+    fields.Take("codeEnd", user.password_code.expires_ms);
+    fields.Take("codeTimeline", user.password_code.timeline);
+    fields.Take("resets", user.reset_requests);
   });
 }
 
 std::string ToJson(const ApiKey& key) {
   return JsonObject([&](JsonWriter& json) {
     json.Field("apiKey", key.api_key);
-    json.Field("user", key.user);
-    json.Field("label", key.label);
+    FieldIfSet(json, "user", key.user);
+    FieldIfSet(json, "label", key.label);
     json.Field("account", key.account);
-    json.Field("permissions", key.permissions);
-    json.ListField("addresses", key.addresses);
-    json.Field("created", key.created_ms);
-    json.Field("expires", key.expires_ms);
-    json.Field("term", key.lifetime_ms);
+    FieldIfSet(json, "permissions", key.permissions);
+    FieldIfSet(json, "addresses", key.addresses);
+    FieldIfSet(json, "created", key.created_ms);
+    FieldIfSet(json, "expires", key.expires_ms);
+    if (key.lifetime_ms != 0 || key.expires_ms != 0) {
+      json.Field("term", key.lifetime_ms);
+    }
     json.Field("revoked", key.is_revoked);
-    json.Field("suspended", key.is_suspended);
-    json.Field("hmac", key.hmac_values);
-    json.Field("publicKey", key.public_key);
+    FieldIfSet(json, "suspended", key.is_suspended);
+    FieldIfSet(json, "hmac", key.hmac_values);
+    FieldIfSet(json, "publicKey", key.public_key);
     json.Field("changed", key.changed_ms);
-    json.Field("login", key.login_ms);
+    FieldIfSet(json, "login", key.login_ms);
   });
 }
 

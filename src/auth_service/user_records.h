@@ -1,5 +1,5 @@
 // The records of the Auth service, and their JSON form within the vault. New versions only add
-// members; if an old record lacks one, it has the default given here.
+// members; if a record lacks one, it has the default given here.
 //
 // Times are wall-clock milliseconds; 0: never. Record names: user/<name>, key/<apiKey>. Other
 // messages to gateways are stored as an ApiKey too, under a name that no key can have
@@ -41,6 +41,13 @@ struct UserSession {
   std::int64_t opened_ms = 0;  // of the account
 };
 
+// See credentials/password_code.h.
+struct PasswordCode {
+  std::string hash = {};  // empty: the user has no code
+  std::int64_t expires_ms = 0;
+  std::uint64_t timeline = 0;  // the store's, when the code was issued
+};
+
 struct User {
   std::string name = {};
   std::string password = {};  // the hash, in libsodium's format with algorithm, parameters and salt
@@ -61,6 +68,10 @@ struct User {
   std::vector<UserSession> sessions = {};
   std::vector<std::string> keys = {};  // API keys that are not revoked
   std::int64_t key_share_full_ms = 0;  // when the share of new keys has refilled
+  std::string import_name = {};        // of the import that created the user; empty: none did
+  bool is_new = false;                 // imported, and has never had a password
+  PasswordCode password_code = {};
+  std::vector<std::string> reset_requests = {};  // ids of the last few, which must not run again
 };
 
 struct ApiKey {

@@ -8,8 +8,10 @@
 #include <utility>
 
 #include "auth_service/credentials/fingerprint.h"
+#include "auth_service/credentials/password_code.h"
 #include "auth_service/credentials/totp.h"
 #include "auth_service/user_changes.h"
+#include "auth_service/user_roles.h"
 #include "auth_service/user_service.h"
 #include "base/hex.h"
 #include "base/time_units.h"
@@ -41,17 +43,10 @@ std::string Upper(std::string_view text) {
   return upper;
 }
 
-// Each change gets a time of its own, so that a gateway's copy shows whether the store has seen it.
-void AnnounceNewCredentials(Transaction& transaction, User& user, std::int64_t hold_ms = 0) {
-  std::int64_t time_ms = transaction.NowMs();
-  for (const std::int64_t earlier_ms : user.credential_changes_ms) {
-    time_ms = std::max(time_ms, earlier_ms + 1);
-  }
-  NoteCredentialChange(user, time_ms);
-  if (hold_ms != 0) {
-    user.held_until_ms = std::max(user.held_until_ms, transaction.NowMs() + hold_ms);
-  }
-  AnnounceStanding(transaction, user);
+AuthError WrongPasswordCode() {
+  AuthError error = MakeAuthError(AuthErrorKind::kWrongCode);
+  error.message = "The name or the one-time code is wrong, or the code is used or has expired.";
+  return error;
 }
 
 }  // namespace
@@ -146,12 +141,43 @@ AuthResult<std::string> UserService::ChangePassword(const Caller& caller, const 
                       if (auto good = UseCode(user, code); !good) {
                         return good;
                       }
-                      user.password = hash;
+                      SetPassword(user, hash);
                       EndSessions(transaction, user,
                                   [&](const UserSession& one) { return one.id != who.session; });
                       AnnounceNewCredentials(transaction, user);
                       return true;
                     });
+}
+
+AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, std::string_view name,
+                                                        std::string_view code,
+                                                        std::string_view password) {
+  const std::string user_name = UserName(name).value_or("?");
+  if (const auto good = CheckNewPassword(user_name, password); !good) {
+    return std::unexpected(good.error());
+  }
+  if (const auto admitted = CountAttempt(caller, user_name); !admitted) {
+    return std::unexpected(admitted.error());
+  }
+  const std::string code_hash = HashOfPasswordCode(user_name, code);
+  const std::string hash = hasher_.Hash(password);
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::string> {
+    User user = ReadUserRecord(transaction, user_name).value_or(User());
+    if (user.password_code.hash != code_hash || !HasValidPasswordCode(transaction, user)) {
+      return LogRefused(transaction, caller, "REDEEM_CODE", user_name, WrongPasswordCode());
+    }
+    // Whoever issued the code may still know it, and must not gain a role that was granted since.
+    if (RolesOf(user) != 0) {
+      return LogRefused(transaction, caller, "REDEEM_CODE", user_name,
+                        MakeAuthError(AuthErrorKind::kNotAllowed,
+                                      "An operator's password is set on the Auth host."));
+    }
+    AnnounceNewCredentials(transaction, user, user.is_new ? 0 : kDefaultHoldMs);
+    SetPassword(user, hash);
+    WriteUserRecord(transaction, user);
+    LogDone(transaction, caller, "REDEEM_CODE", user_name);
+    return user_name;
+  });
 }
 
 AuthResult<std::string> UserService::OfferTotp(const Caller& caller, const LoggedIn& who,
@@ -240,7 +266,7 @@ AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const s
   const std::string hash = hasher_.Hash(password);
   return ChangeUser(caller, "RESET_PASSWORD", name,
                     [&](Transaction& transaction, User& user) -> AuthResult<bool> {
-                      user.password = hash;
+                      SetPassword(user, hash);
                       EndSessions(transaction, user, [](const UserSession&) { return true; });
                       AnnounceNewCredentials(transaction, user, hold_ms);
                       if (without_totp) {

@@ -80,6 +80,12 @@ class UserService {
                                                        std::string_view password,
                                                        std::string_view new_password,
                                                        std::string_view code);
+  // Sets the password with a one-time code, and keeps the authenticator. Unless this is an imported
+  // user's first password, it suspends withdrawals. A guess counts as a login. kWrongCode.
+  [[nodiscard]] AuthResult<std::string> RedeemPasswordCode(const Caller& caller,
+                                                           std::string_view name,
+                                                           std::string_view code,
+                                                           std::string_view password);
 
   // Returns a secret for the authenticator, in hexadecimal. It takes effect when ConfirmTotp
   // receives a matching code.
@@ -96,6 +102,10 @@ class UserService {
   // Counts a request that may store something. Returns the seconds to wait if it is one too many.
   [[nodiscard]] std::optional<std::uint32_t> CountChange(const LoggedIn& who) {
     return limits_.CountChange(who.user.name, clock_.WallNs());
+  }
+  // The same for an operator's resets, which have a count of their own.
+  [[nodiscard]] std::optional<std::uint32_t> CountReset(std::uint64_t operator_account) {
+    return limits_.CountChange("reset " + std::to_string(operator_account), clock_.WallNs());
   }
 
   // Adds a sub-account.

@@ -94,11 +94,13 @@ std::optional<std::string> Vault::Transaction::Read(const std::string& name) {
 }
 
 std::uint64_t Vault::Transaction::Timeline() {
-  const auto timeline = status_.ok() ? vault_.store_.Timeline() : 0;
+  const auto timeline =
+      !timeline_ && status_.ok() ? vault_.store_.Timeline() : timeline_.value_or(0);
   if (!timeline) {
     status_ = timeline.error();
   }
-  return timeline.value_or(0);
+  timeline_ = timeline.value_or(0);
+  return *timeline_;
 }
 
 std::uint64_t Vault::Transaction::Server() {

@@ -49,6 +49,9 @@ class Vault {
     // Returns the record's text as of the first read, with this transaction's writes. Returns nullopt if there is no such record, or if status() reports
     // an error.
     [[nodiscard]] std::optional<std::string> Read(const std::string& name);
+    // Saves the read of a record that should not exist. Only a commit that writes the record checks
+    // that, and then retries the transaction, which must not assume the same again.
+    void AssumeAbsent(const std::string& name) { reads_.try_emplace(name); }
     // A record that exists must be read before it is written or deleted.
     void Write(const std::string& name, std::string text) { writes_[name] = std::move(text); }
     // Writes a record whether or not it has been read.
@@ -86,6 +89,7 @@ class Vault {
     Status status_;
     RecordPriority priority_ = RecordPriority::kChange;
     std::uint64_t server_ = 0;
+    std::optional<std::uint64_t> timeline_;
     struct FirstRead {
       std::uint64_t key_id = 0;
       std::uint64_t version = 0;

@@ -293,7 +293,7 @@ void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& respon
   deps_.actions.Show("SHOW_OPERATOR", request, responder, respond, kReadingRoles);
 }
 
-void AdminRouter::FindCustomer(const HttpRequest& request,
+void AdminRouter::ForwardToAuth(const HttpRequest& request, std::string_view path,
                                const std::shared_ptr<HttpResponder>& responder) {
   if (auth_services_.addresses().empty()) {
     return AuditedActions::Reject(*responder, MakeError(ErrorKind::kNotFound));
@@ -305,12 +305,13 @@ void AdminRouter::FindCustomer(const HttpRequest& request,
     }
     responder->Send(ToReply(std::move(*response)));
   };
-  const auto relayed = ToNodeRequest(request, "/auth/v1/customer");
+  const auto relayed = ToNodeRequest(request, path);
   auth_services_.Choose([this, relayed, respond](std::size_t service) {
     deps_.client.Send({.address = auth_services_.addresses()[service],
-                       .method = HttpMethod::kGet,
+                       .method = relayed->method,
                        .target = relayed->target,
                        .headers = relayed->headers,
+                       .body = relayed->body,
                        .timeout = kAuthTimeout},
                       respond);
   });

@@ -170,7 +170,9 @@ class Coordinator::Impl final : public HttpHandler {
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/actions") {
       router_.ShowActions(request, responder);
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/customer") {
-      router_.FindCustomer(request, responder);
+      router_.ForwardToAuth(request, "/auth/v1/customer", responder);
+    } else if (method == HttpMethod::kPost && path == "/coordinator/v1/customer/reset") {
+      router_.ForwardToAuth(request, "/auth/v1/customer/reset", responder);
     } else if (path.starts_with(kOwnRoot)) {
       HandleAdmin(request, std::string("/admin").append(path.substr(kOwnRoot.size())), responder);
     } else {

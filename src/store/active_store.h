@@ -49,6 +49,7 @@ class ActiveStore final : public RecordStore {
   [[nodiscard]] Result<bool> MayLackRevocations() override {
     return backend_->MayLackRevocations();
   }
+  [[nodiscard]] Result<std::optional<std::uint64_t>> Room() override { return backend_->Room(); }
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override {
     return backend_->PollInterval();
   }

@@ -248,6 +248,11 @@ Result<bool> LogStore::MayLackRevocations() {
   return response.may_lack_revocations;
 }
 
+Result<std::optional<std::uint64_t>> LogStore::Room() {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Call({}));
+  return response.next;
+}
+
 std::chrono::milliseconds LogStore::PollInterval() const { return std::chrono::milliseconds(100); }
 
 Status LogStore::Commit(std::span<const RecordWrite> writes) {

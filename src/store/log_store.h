@@ -55,6 +55,7 @@ class LogStore final : public RecordStore {
   [[nodiscard]] Result<std::uint64_t> Timeline() override;
   [[nodiscard]] Result<std::uint64_t> Server() override;
   [[nodiscard]] Result<bool> MayLackRevocations() override;
+  [[nodiscard]] Result<std::optional<std::uint64_t>> Room() override;
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override;
   [[nodiscard]] Status Commit(std::span<const RecordWrite> writes) override;
 

@@ -74,7 +74,7 @@ void RecordHandler::Ask(std::uint64_t number) {
                      request = &calls_.at(number).request](const MatchingEngine& engine) {
     RecordResponse response{.kind = RecordResponse::Kind::kNotLeading};
     if (deps_.leads()) {
-      response = ReadRecords(engine, *request);
+      response = ReadRecords(engine, *request, deps_.capacity_mib);
     }
     deps_.loop.Post([this, number, found = std::move(response)]() mutable {
       OnRead(number, std::move(found));

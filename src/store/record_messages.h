@@ -60,7 +60,7 @@ struct RecordResponse {
   std::uint64_t server = 0;
   StorePoint last = {};
   // For a list, the version of the last record examined, or 0 at the end. For a commit, how many
-  // bytes of the batch the node has.
+  // bytes of the batch the node has. For a point, RecordStore::Room.
   std::uint64_t next = 0;
   std::string records = {};  // writes as in record_batch.h, with the records' versions
 };

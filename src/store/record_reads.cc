@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <ranges>
 
 #include "engine/matching_engine.h"
@@ -73,15 +74,21 @@ void ReadRecordTable(const RecordTable& table, const RecordRequest& request,
 
 }  // namespace
 
-RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& request) {
+RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& request, std::uint32_t capacity_mib) {
   if (engine.Rules().number < kRulesOfRecords) {
     return {.kind = RecordResponse::Kind::kOldRules};
   }
   RecordResponse response{.may_lack_revocations = request.service == RecordService::kAuth &&
                                                   engine.Timeline().HoldsKeys(),
                           .timeline = engine.Timeline().id};
+  std::uint64_t used = 0;
   if (const ServiceRecords* const records = engine.records(); records != nullptr) {
     ReadRecordTable(records->Of(request.service), request, response);
+    used = records->Of(request.service).used_bytes();
+  }
+  if (request.kind == RecordRequest::Kind::kPoint) {
+    const std::uint64_t limit = (std::uint64_t{capacity_mib} << 20U) / 4 * 3;  // for kAddition
+    response.next = limit - std::min(used, limit);
   }
   return response;
 }

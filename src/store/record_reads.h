@@ -4,6 +4,8 @@
 // Threads: the engine's.
 #pragma once
 
+#include <cstdint>
+
 #include "store/record_messages.h"
 
 namespace lockstep {
@@ -11,6 +13,6 @@ namespace lockstep {
 class MatchingEngine;
 
 [[nodiscard]] RecordResponse ReadRecords(const MatchingEngine& engine,
-                                         const RecordRequest& request);
+                                         const RecordRequest& request, std::uint32_t capacity_mib);
 
 }  // namespace lockstep

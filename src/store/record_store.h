@@ -72,6 +72,8 @@ class RecordStore {
   [[nodiscard]] virtual Result<std::uint64_t> Server() { return 0; }
   // Whether the log may have gone back, and its peers have not returned their revocations yet.
   [[nodiscard]] virtual Result<bool> MayLackRevocations() { return false; }
+  // The bytes that additions may still take; nullopt: only the disk limits the store.
+  [[nodiscard]] virtual Result<std::optional<std::uint64_t>> Room() { return std::nullopt; }
   // How often a service may look for the commits of other processes.
   [[nodiscard]] virtual std::chrono::milliseconds PollInterval() const {
     return std::chrono::milliseconds(20);

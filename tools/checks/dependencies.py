@@ -85,7 +85,7 @@ LAYERS = {
     "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "witness|actions .",
-    "auth_service": "credentials . http",
+    "auth_service": "credentials . operators http",
     "coordinator": "map|procedures .",
     "traffic": ". replay",
     "backup": ". shipping store",

@@ -39,6 +39,7 @@ constexpr std::array kEndpoints = {
     AuthEndpoint{kGet, "/auth/v1/sessions", false, &auth_api::ShowSessions},
     AuthEndpoint{kDelete, "/auth/v1/session", false, &auth_api::EndSession},
     AuthEndpoint{kPut, "/auth/v1/password", true, &auth_api::ChangePassword},
+    AuthEndpoint{kPost, "/auth/v1/password", true, &auth_api::RedeemPasswordCode},
     AuthEndpoint{kPost, "/auth/v1/authenticator", true, &auth_api::OfferTotp},
     AuthEndpoint{kPut, "/auth/v1/authenticator", false, &auth_api::ConfirmTotp},
     AuthEndpoint{kPost, "/auth/v1/authenticator/removal", true, &auth_api::RemoveTotp},
@@ -49,6 +50,9 @@ constexpr std::array kEndpoints = {
     AuthEndpoint{kPost, "/auth/v1/key/rotation", false, &auth_api::RotateKey},
     AuthEndpoint{kDelete, "/auth/v1/key", false, &auth_api::RevokeKey},
     AuthEndpoint{kGet, "/auth/v1/customer", false, &auth_api::ShowCustomer},
+    AuthEndpoint{kPost, "/auth/v1/customer/reset", false, &auth_api::ResetCustomerLogin},
+    AuthEndpoint{kGet, "/auth/v1/import", false, &auth_api::ShowUsersForImport},
+    AuthEndpoint{kPost, "/auth/v1/import", false, &auth_api::ImportCustomers},
     AuthEndpoint{kGet, "/.well-known/jwks.json", false, &ShowTokenKeys},
 };
 

@@ -125,6 +125,17 @@ Response ChangePassword(AuthService& service, const AuthRequest& request) {
       });
 }
 
+Response RedeemPasswordCode(AuthService& service, const AuthRequest& request) {
+  JsonBody body(request.body);
+  const std::string name = body.Text("name");
+  const std::string code = body.Text("oneTimeCode");
+  const std::string password = body.Text("newPassword");
+  if (auto error = body.Finish()) {
+    return std::unexpected(std::move(*error));
+  }
+  return Done(service.users().RedeemPasswordCode(request.caller, name, code, password));
+}
+
 Response OfferTotp(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request, [](JsonBody& body) { return body.Text("password"); },

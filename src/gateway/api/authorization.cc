@@ -181,7 +181,7 @@ std::string RouteOf(std::string_view method_and_path) {
   constexpr std::string_view kCoordinator = " /coordinator/";
   std::string route(method_and_path);
   if (const std::size_t at = route.find(kCoordinator); at != std::string::npos) {
-    route.replace(at, kCoordinator.size(), route.ends_with("/customer") ? " /auth/" : " /admin/");
+    route.replace(at, kCoordinator.size(), route.contains("/v1/customer") ? " /auth/" : " /admin/");
   }
   return route;
 }

@@ -1,0 +1,37 @@
+// Support's reset of a customer's password or authenticator.
+//
+// Either ends the customer's sessions and suspends withdrawals for a day. API keys keep working.
+// A user with a role or a price feed's key cannot be reset here, not even by an ADMIN, who could
+// otherwise become the second operator.
+// Threads: any.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "auth_service/action.h"
+#include "auth_service/auth_error.h"
+#include "auth_service/vault.h"
+
+namespace lockstep {
+
+struct CustomerReset {
+  enum class Credential : std::uint8_t { kPassword, kAuthenticator };
+
+  std::string user;
+  Credential credential = Credential::kPassword;
+  // Of a signed request, whose bytes must not get a second code; empty: none.
+  std::string request_id = {};
+};
+
+struct ResetOutcome {
+  std::string code = {};  // for a password: the one-time code
+  std::int64_t code_expires_ms = 0;
+  std::int64_t held_until_ms = 0;
+};
+
+// kNotFound; kNotAllowed; kConflict: the request is a repeat, or there is no authenticator.
+[[nodiscard]] AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
+                                                     const CustomerReset& reset);
+
+}  // namespace lockstep
