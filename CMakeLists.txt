@@ -101,6 +101,7 @@ lockstep_library(planning COLD DEPENDS lockstep_engine lockstep_client lockstep_
 lockstep_library(tables COLD DEPENDS lockstep_base ZLIB::ZLIB)
 lockstep_library(traffic COLD DEPENDS lockstep_client_sdk lockstep_auth lockstep_tables)
 lockstep_library(feeder COLD DEPENDS lockstep_client lockstep_tables)
+lockstep_library(importer COLD DEPENDS lockstep_tables lockstep_gateway_admin lockstep_auth_service)
 lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_sequencer_journal lockstep_gateway_admin lockstep_sequencer_members
   PkgConfig::SQLITE)
 lockstep_library(node COLD

@@ -8,7 +8,7 @@
     quantity       signed 64 bit, in lots: units of 10^-quantityScale of the symbol, in the base asset
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
-  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events · 70-79 queries and their responses ·
+  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events, but for the opening commands 64 and 65 · 70-79 queries and their responses ·
   80-93 session and subscription messages of the binary gateway · 94-99 listing commands · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"

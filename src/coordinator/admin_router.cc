@@ -294,7 +294,7 @@ void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& respon
 }
 
 void AdminRouter::ForwardToAuth(const HttpRequest& request, std::string_view path,
-                               const std::shared_ptr<HttpResponder>& responder) {
+                                const std::shared_ptr<HttpResponder>& responder) {
   if (auth_services_.addresses().empty()) {
     return AuditedActions::Reject(*responder, MakeError(ErrorKind::kNotFound));
   }

@@ -51,7 +51,8 @@ class AdminRouter {
   // Responds with the sender's own permissions. Needs no cluster.
   void ShowOperator(const HttpRequest& request, HttpResponder& responder);
   // Forwards the request to `path` of the Auth service, which authorizes it.
-  void ForwardToAuth(const HttpRequest& request, std::string_view path, const std::shared_ptr<HttpResponder>& responder);
+  void ForwardToAuth(const HttpRequest& request, std::string_view path,
+                     const std::shared_ptr<HttpResponder>& responder);
 
  private:
   void Forward(const AdminEndpoint& endpoint, const HttpRequest& request, Parameters& parameters,

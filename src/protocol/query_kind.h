@@ -27,9 +27,9 @@ enum class QueryKind : std::uint8_t {
   kAccountList = 18,  // afterOrderId counts the accounts to skip; orderId 1: only disabled ones
   kTestOrder = 19,    // carries the account, and is followed by a NewOrder
   // What an import needs to know. afterOrderId counts the rows to skip.
-  kOpeningRoom = 21,
-  kOpeningBalances = 22,  // of the import whose name is in origClientOrderId
-  kDepositAddresses = 23,
+  kOpeningRoom = 22,
+  kOpeningBalances = 23,  // of the import whose name is in origClientOrderId
+  kDepositAddresses = 24,
 };
 
 }  // namespace lockstep

@@ -74,7 +74,8 @@ void ReadRecordTable(const RecordTable& table, const RecordRequest& request,
 
 }  // namespace
 
-RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& request, std::uint32_t capacity_mib) {
+RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& request,
+                           std::uint32_t capacity_mib) {
   if (engine.Rules().number < kRulesOfRecords) {
     return {.kind = RecordResponse::Kind::kOldRules};
   }

@@ -12,7 +12,7 @@ namespace lockstep {
 
 class MatchingEngine;
 
-[[nodiscard]] RecordResponse ReadRecords(const MatchingEngine& engine,
-                                         const RecordRequest& request, std::uint32_t capacity_mib);
+[[nodiscard]] RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& request,
+                                         std::uint32_t capacity_mib);
 
 }  // namespace lockstep

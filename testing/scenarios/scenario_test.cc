@@ -133,7 +133,8 @@ std::map<std::string, std::vector<Reason>> CustodyReasons() {
       UNKNOWN_ACCOUNT, EXCHANGE_FULL,  ACCOUNT_DISABLED,     INVALID_DEFINITION, UNKNOWN_SYMBOL,
       UNKNOWN_ASSET,   INVALID_AMOUNT, INSUFFICIENT_BALANCE, UNKNOWN_COMMAND};
   table[TemplateKey<sbe::ClosePositions>()] = {UNKNOWN_ACCOUNT, UNKNOWN_COMMAND};
-  table[TemplateKey<sbe::ApproveOpening>()] = {NEEDS_OTHER_APPROVER, EXCHANGE_FULL, UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ApproveOpening>()] = {NEEDS_OTHER_APPROVER, EXCHANGE_FULL,
+                                               UNKNOWN_COMMAND};
   table[TemplateKey<sbe::CreditOpening>()] = {
       INVALID_DEFINITION, NEEDS_OTHER_APPROVER, PAYMENT_ID_REUSED, UNKNOWN_ACCOUNT,
       UNKNOWN_ASSET,      INVALID_AMOUNT,       EXCHANGE_FULL,     UNKNOWN_COMMAND};

@@ -60,13 +60,14 @@ LIBRARIES = {
     "tables": "",
     "traffic": "protocol auth client tables",
     "feeder": "net protocol client tables",
+    "importer": "net protocol auth client routing gateway/api gateway/ledger gateway/admin auth_service tables",
     "demo": "protocol engine sequencer/journal client sequencer/members routing gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
     "layout": "net net/web protocol auth routing backup node",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup log_replay planning tables traffic feeder demo liabilities liabilities/cut reconciliation coordinator node layout",
+            "auth_service backup log_replay planning tables traffic feeder importer demo liabilities liabilities/cut reconciliation coordinator node layout",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.
@@ -84,7 +85,7 @@ LAYERS = {
     "client": ". rest",
     "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
-    "gateway/admin": "witness|actions .",
+    "gateway/admin": "witness|actions imports .",
     "auth_service": "credentials . operators http",
     "coordinator": "map|procedures .",
     "traffic": ". replay",

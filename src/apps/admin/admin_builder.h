@@ -97,6 +97,7 @@ void AddAccountSubcommands(const AdminBuilder& build);
 void AddCustodySubcommands(const AdminBuilder& build);
 void AddCustomerSubcommands(const AdminBuilder& build);
 void AddLedgerSubcommands(const AdminBuilder& build);
+void AddImportCommand(const AdminBuilder& build);
 // Adds --maker-fee and --taker-fee.
 void AddFeeOptions(const AdminBuilder& build, CLI::App& command);
 // Adds the subcommands of `symbol` that change a Coordinator's map.

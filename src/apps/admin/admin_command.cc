@@ -102,6 +102,7 @@ void AddAdminCommand(CLI::App& root, int& exit_code) {
   AddCustomerSubcommands(build);
   AddCustodySubcommands(build);
   AddLedgerSubcommands(build);
+  AddImportCommand(build);
   AddReconcileCommand(build);
   AddAdminKeyCommands(build);
   AddAuditCommands(build);

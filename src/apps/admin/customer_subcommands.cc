@@ -138,10 +138,8 @@ CustomerCommand ForEachAccount(RestMethod method, std::string_view path) {
   };
 }
 
-CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const char* name,
-                             const char* help, const CustomerCommand& run) {
-  CLI::App& command = *group.add_subcommand(name, help);
-  const auto choice = std::make_shared<CustomerChoice>();
+std::shared_ptr<CustomerChoice> AddCustomerChoice(CLI::App& command) {
+  auto choice = std::make_shared<CustomerChoice>();
   command
       .add_option("customer", choice->customer,
                   "The user's name, or the id of any of the user's accounts")
@@ -149,6 +147,35 @@ CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const c
   command.add_flag("--name", choice->is_name,
                    "The argument is a name, although it has only digits");
   command.add_option("--auth", choice->auth, "The Auth service's address:port; default: as --http");
+  return choice;
+}
+
+void AddResetCommand(const AdminBuilder& build, CLI::App& group, const char* name, const char* help,
+                     const char* what) {
+  CLI::App& command = *group.add_subcommand(name, help);
+  build.Calls(command, [given = build.arguments(), choice = AddCustomerChoice(command), what] {
+    const bool is_number = !choice->is_name && ParseExact<std::uint64_t>(choice->customer);
+    OperatorClient client(choice->auth.empty() ? given->http : choice->auth,
+                          FindOperatorKey(given->keys));
+    RestParameters parameters;
+    parameters.Add(is_number ? "accountId" : "name", choice->customer).Add("what", what);
+    auto response = client.Send(RestMethod::kPost, "/auth/v1/customer/reset", parameters);
+    if (response && response->status == kNoSuchPathStatus && choice->auth.empty() &&
+        !HasErrorCode(response, kNoSuchUserCode)) {
+      response = client.Send(RestMethod::kPost, "/coordinator/v1/customer/reset", parameters);
+      if (response && response->status == kNoSuchPathStatus &&
+          !HasErrorCode(response, kNoSuchUserCode)) {
+        return FailCommand("admin", given->http + " has no Auth service; name one with --auth");
+      }
+    }
+    return PrintAdminResponse(*given, response, AdminView::kAction);
+  });
+}
+
+CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const char* name,
+                             const char* help, const CustomerCommand& run) {
+  CLI::App& command = *group.add_subcommand(name, help);
+  const auto choice = AddCustomerChoice(command);
   build.CallsVenue(command, [choice, run](const VenueContext& context) {
     const auto customer = LookUpCustomer(context.arguments, *choice);
     if (!customer) {
@@ -180,6 +207,10 @@ void AddCustomerSubcommands(const AdminBuilder& build) {
                      ForEachAccount(RestMethod::kDelete, "/admin/v1/account/orders"));
   AddCustomerCommand(build, group, "close-positions", "Close all futures positions at the market",
                      ForEachAccount(RestMethod::kDelete, "/admin/v1/account/positions"));
+  AddResetCommand(build, group, "reset-password",
+                  "End the password and all sessions, and print a one-time code", "PASSWORD");
+  AddResetCommand(build, group, "reset-authenticator",
+                  "Remove the authenticator, and end all sessions", "AUTHENTICATOR");
 }
 
 }  // namespace lockstep

@@ -20,6 +20,8 @@ constexpr std::uint32_t kRecvWindowMs = 5'000;
 constexpr std::int64_t kActionTimeoutMs = 10'000;
 constexpr std::int64_t kReadTimeoutMs = 30'000;  // a report may scan the ledger
 constexpr int kMaxRedirects = 4;
+// Longer parameters go into the body, because servers and proxies limit a request line.
+constexpr std::size_t kMaxTargetBytes = 4'096;
 constexpr std::int64_t kFailoverNs = 45 * kNsPerSecond;
 constexpr std::uint32_t kFailoverRecvWindowMs = 60'000;
 
@@ -124,6 +126,11 @@ Result<RestRequest> OperatorClient::Sign(RestMethod method, std::string_view pat
                                           SystemClock().WallNs() / kNsPerUs, recv_window_ms);
   if (pass_) {
     request.pass = pass_->For(request.target.substr(request.target.rfind('=') + 1));
+  }
+  if (method == RestMethod::kPost && request.target.size() > kMaxTargetBytes) {
+    request.body = request.target.substr(path.size() + 1);
+    request.target = path;
+    request.target_without_route.clear();
   }
   return request;
 }

@@ -3,6 +3,9 @@
 #include <sodium.h>
 
 #include <array>
+#include <cstddef>
+#include <string>
+#include <string_view>
 
 #include "auth_service/credentials/fingerprint.h"
 #include "auth_service/credentials/totp.h"

@@ -1,9 +1,15 @@
 #include "auth_service/http/auth_endpoint.h"
 
 #include <array>
+#include <span>
+#include <string>
+#include <string_view>
 
+#include "auth_service/auth_error.h"
+#include "auth_service/auth_service.h"
 #include "auth_service/http/endpoint_helpers.h"
 #include "gateway/api/parameters.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <set>
 #include <string>
@@ -11,19 +12,28 @@
 
 #include "auth/feed/key_change.h"
 #include "auth/key_store.h"
+#include "auth/signed_routes.h"
 #include "auth_service/account_owners.h"
+#include "auth_service/action.h"
+#include "auth_service/auth_error.h"
+#include "auth_service/auth_service.h"
 #include "auth_service/credentials/password_code.h"
 #include "auth_service/feed_service.h"
+#include "auth_service/http/auth_endpoint.h"
 #include "auth_service/http/endpoint_helpers.h"
 #include "auth_service/operators/customer_reset.h"
 #include "auth_service/operators/user_import.h"
+#include "auth_service/user_records.h"
+#include "auth_service/user_service.h"
 #include "base/strings.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/signed_text.h"
 #include "protocol/custody.h"
 #include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep::auth_api {
 namespace {

@@ -44,7 +44,7 @@ struct ListedUser {
                                                               std::span<const UserToImport> users);
 
 struct UserPage {
-  std::vector<ListedUser> users = {};  // sorted by name; empty: the end
+  std::vector<ListedUser> users = {};      // sorted by name; empty: the end
   std::optional<std::uint64_t> room = {};  // about how many more users the store takes
 };
 [[nodiscard]] AuthResult<UserPage> ListUsers(Vault& vault, const std::string& after_name);

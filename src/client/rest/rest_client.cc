@@ -29,7 +29,9 @@ constexpr std::chrono::milliseconds kMaxPause{200};
 HttpHeaders HeadersOf(const RestRequest& request) {
   HttpHeaders headers;
   if (!request.body.empty()) {
-    headers.emplace_back("Content-Type", "application/json");
+    headers.emplace_back("Content-Type", request.api_key.empty()
+                                             ? "application/json"
+                                             : "application/x-www-form-urlencoded");
   }
   if (!request.api_key.empty()) {
     headers.emplace_back("X-MBX-APIKEY", request.api_key);

@@ -32,8 +32,8 @@ std::uint64_t HashOfImportName(const NetworkName& name) { return MixWords<sizeof
 QuerySummary WriteOpeningPage(const auto& table, std::uint64_t skip, const auto& write) {
   QuerySummary summary;
   const auto rows = table.rows();
-  for (std::uint32_t written = 0; skip < rows.size() && written < kOpeningRowsPerPage &&
-                                  summary.rows < kExaminedRowsPerPage;
+  for (std::uint32_t written = 0;
+       skip < rows.size() && written < kOpeningRowsPerPage && summary.rows < kExaminedRowsPerPage;
        ++skip, ++summary.rows) {
     written += write(rows[skip]) ? 1U : 0U;
   }

@@ -17,6 +17,7 @@
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PositionsClosed.h"
 #include "lockstep_sbe/Reject.h"
@@ -69,6 +70,10 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       outcome.already_applied = report.isRepeat() != 0;
       return outcome;
     }
+    case sbe::OpeningReport::sbeTemplateId():
+      outcome.already_applied =
+          Decode<sbe::OpeningReport>(event.message()).fact() == sbe::OpeningFact::CREDITED_BEFORE;
+      return outcome;
     case sbe::TimelineReport::sbeTemplateId():
       outcome.count =
           static_cast<std::uint64_t>(Decode<sbe::TimelineReport>(event.message()).result());

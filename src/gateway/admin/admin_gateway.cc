@@ -13,6 +13,7 @@
 #include "gateway/admin/admin_audit.h"
 #include "gateway/admin/admin_executor.h"
 #include "gateway/admin/admin_reads.h"
+#include "gateway/admin/imports/import_routes.h"
 #include "gateway/admin/money_reads.h"
 #include "gateway/admin/operator_request.h"
 #include "gateway/admin/payment_ages.h"
@@ -253,12 +254,13 @@ class AdminGateway::Impl final : public HttpHandler {
     if (endpoint.id == AdminEndpointId::kCreateSymbol) {
       CheckPlacement(reader);
     }
-    AdminAction action = MakeAction({.endpoint = endpoint.id,
-                                     .id = call.identity.request_id,
-                                     .account = call.identity.account,
-                                     .main_account = keys_.MainAccountOf(call.identity.account),
-                                     .received_ns = call.received_ns},
-                                    reader, reference_);
+    const auto make = IsImportAction(endpoint.id) ? MakeImportAction : MakeAction;
+    AdminAction action = make({.endpoint = endpoint.id,
+                               .id = call.identity.request_id,
+                               .account = call.identity.account,
+                               .main_account = keys_.MainAccountOf(call.identity.account),
+                               .received_ns = call.received_ns},
+                              reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {
       second_operator_.Apply(action, call.identity, keys_, reference_, reader);

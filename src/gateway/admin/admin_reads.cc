@@ -12,6 +12,7 @@
 #include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/timeline_routes.h"
 #include "gateway/admin/audit_reader.h"
+#include "gateway/admin/imports/import_routes.h"
 #include "gateway/admin/rows_place_text.h"
 #include "protocol/query_kind.h"
 #include "protocol/text/json_writer.h"
@@ -37,6 +38,8 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
     case AdminEndpointId::kTimeline:
       return ShowTimeline(call, reader, queries_,
                           std::max<std::int64_t>(clock_.MonotonicNs() - keys_.synced_ns(), 0));
+    case AdminEndpointId::kImportState:
+      return ShowImportState(call, reader, reference_, queries_);
     case AdminEndpointId::kMigrations:
       return Migrations(call, reader);
     default:

@@ -88,6 +88,13 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kTimelineStep, kPost, "/admin/v1/timeline", "TIMELINE_STEP", 0,
                   Scope::kCluster},
     AdminEndpoint{Id::kOperator, kGet, "/admin/v1/operator", "", kReaders},
+    AdminEndpoint{Id::kImportState, kGet, "/admin/v1/import", "", kReaders, Scope::kCluster},
+    AdminEndpoint{Id::kApproveImport, kPost, "/admin/v1/import/approval", "APPROVE_IMPORT", 0,
+                  Scope::kCustody},
+    AdminEndpoint{Id::kImportBalances, kPost, "/admin/v1/import/balances", "IMPORT_BALANCES", 0,
+                  Scope::kCustody},
+    AdminEndpoint{Id::kImportAddresses, kPost, "/admin/v1/import/addresses", "IMPORT_ADDRESSES", 0,
+                  Scope::kCustody},
 };
 
 }  // namespace

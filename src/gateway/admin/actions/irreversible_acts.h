@@ -33,6 +33,7 @@ inline constexpr auto kIrreversibleActs = [] {
       {Id::kMigrationImport, Guard::kHoldMigration},
       {Id::kDeposit, Guard::kHoldAdminPayment},
       {Id::kWithdraw, Guard::kHoldAdminPayment},
+      {Id::kImportBalances, Guard::kHoldAdminPayment},
   });
 }();
 

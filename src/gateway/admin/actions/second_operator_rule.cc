@@ -63,6 +63,22 @@ std::uint64_t HashOfAction(std::span<const std::byte> command) {
   return first ^ ReadMessageHeader(command).template_id;
 }
 
+void StampAction(AdminAction& action, const OperatorStamp& stamp, ParameterReader& reader) {
+  if (!action.steps.front().command.AppendRecord(std::as_bytes(std::span(&stamp, 1)))) {
+    return reader.Fail(ErrorKind::kInvalidParameter, "externalId");
+  }
+  action.explain = [](const StepOutcome& outcome) -> std::optional<ApiError> {
+    if (outcome.reason != sbe::RejectReason::NEEDS_OTHER_APPROVER) {
+      return std::nullopt;
+    }
+    ApiError error = MakeAdminError(AdminErrorKind::kNeedsOtherApprover);
+    error.message =
+        "This action needs two operators, and nothing has moved yet. It executes when another "
+        "operator sends the same request, today or tomorrow (UTC).";
+    return error;
+  };
+}
+
 }  // namespace
 
 Result<SecondOperatorRule::Thresholds> SecondOperatorRule::Parse(std::string_view list) {
@@ -94,6 +110,14 @@ void SecondOperatorRule::Apply(AdminAction& action, const Identity& sender, cons
     return;
   }
   AdminCommand& command = action.steps.front().command;
+  // An import moves many assets at once, so any threshold makes it need two operators.
+  if (ReadMessageHeader(command.bytes()).template_id == sbe::ApproveOpening::sbeTemplateId() &&
+      !thresholds.empty()) {
+    return StampAction(action,
+                       {.main_account = keys.MainAccountOf(sender.account).value(),
+                        .action = HashOfAction(command.bytes())},
+                       reader);
+  }
   const bool is_admin = (sender.permissions & kPermissionAdmin) != 0;
   const AssetId id = AssetMovedBy(command.bytes(), is_admin);
   const AssetInfo* const asset = reference.FindAsset(id);
@@ -123,19 +147,7 @@ void SecondOperatorRule::Apply(AdminAction& action, const Identity& sender, cons
                                              ? 0
                                              : ThresholdUnits(listed->second, asset->scale),
                             .action = HashOfAction(command.bytes())};
-  if (!command.AppendRecord(std::as_bytes(std::span(&stamp, 1)))) {
-    return reader.Fail(ErrorKind::kInvalidParameter, "externalId");
-  }
-  action.explain = [](const StepOutcome& outcome) -> std::optional<ApiError> {
-    if (outcome.reason != sbe::RejectReason::NEEDS_OTHER_APPROVER) {
-      return std::nullopt;
-    }
-    ApiError error = MakeAdminError(AdminErrorKind::kNeedsOtherApprover);
-    error.message =
-        "This action needs two operators, and nothing has moved yet. It executes when another "
-        "operator sends the same request, today or tomorrow (UTC).";
-    return error;
-  };
+  StampAction(action, stamp, reader);
 }
 
 }  // namespace lockstep

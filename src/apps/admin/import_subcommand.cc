@@ -1,0 +1,166 @@
+// lockstep admin import: see docs/import.md.
+#include <fmt/core.h>
+
+#include <CLI/CLI.hpp>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <vector>
+
+#include "apps/admin/admin_builder.h"
+#include "apps/admin/admin_reads.h"
+#include "apps/common/command_error.h"
+#include "apps/common/operator_client.h"
+#include "apps/common/operator_keys.h"
+#include "base/exit_codes.h"
+#include "base/strings.h"
+#include "importer/import_job.h"
+#include "net/http_request.h"
+
+namespace lockstep {
+namespace {
+
+struct ImportArguments {
+  ImportOptions options;
+  std::string auth;  // empty: the addresses in --http
+  std::string decimal_sign;
+};
+
+// Takes turns among a service's addresses until one gives a definite response. Every request of an
+// import is safe to sign again.
+class PatientClient {
+ public:
+  PatientClient(const std::string& addresses, const std::string& keys) {
+    for (const std::string_view address : SplitAt(addresses, ',')) {
+      clients_.push_back(
+          std::make_unique<OperatorClient>(std::string(Trimmed(address)), FindOperatorKey(keys)));
+    }
+  }
+
+  Result<AdminVenue> FindVenue() {
+    auto venue = FindAdminVenue(*clients_[current_]);
+    while (!venue && current_ + 1 < clients_.size()) {
+      venue = FindAdminVenue(*clients_[++current_]);
+    }
+    return venue;
+  }
+
+  Result<RestResponse> Send(RestMethod method, std::string_view path,
+                            const RestParameters& parameters) {
+    constexpr std::chrono::seconds kPatience{60};
+    const auto end = std::chrono::steady_clock::now() + kPatience;
+    for (std::size_t failures = 0;;) {
+      auto response = clients_[current_]->Send(method, path, parameters);
+      has_responded_ = has_responded_ || response.has_value();
+      if (WaitIfRateLimited(response)) {
+        continue;
+      }
+      const bool is_final =
+          response ? response->IsDefinite() && response->status != kHttpTemporaryRedirect
+                   : response.error().code() == StatusCode::kInvalidArgument;
+      // Waiting does not mend a mistyped address.
+      if (is_final || std::chrono::steady_clock::now() >= end ||
+          (++failures >= clients_.size() && !has_responded_)) {
+        return response;
+      }
+      if (failures == 1) {
+        PrintError("import", "trying again after: " + RequireOk(response).error().message());
+      }
+      current_ = (current_ + 1) % clients_.size();
+      std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    }
+  }
+
+ private:
+  std::vector<std::unique_ptr<OperatorClient>> clients_;
+  std::size_t current_ = 0;
+  bool has_responded_ = false;
+};
+
+ImportOutput ImportOutputOnConsole() {
+  using Time = std::chrono::steady_clock;
+  return {.report =
+              [](std::string_view line) {
+                std::puts(std::string(line).c_str());
+                std::fflush(stdout);
+              },
+          .problem = [](std::string_view line) { PrintError("import", line); },
+          .progress =
+              [due = Time::time_point()](std::string_view what, std::uint64_t done,
+                                         std::uint64_t all) mutable {
+                if (done == all || Time::now() >= due) {
+                  PrintError("import", fmt::format("{}: {} of {}", what, done, all));
+                  due = done == all ? Time::time_point() : Time::now() + std::chrono::seconds(1);
+                }
+              }};
+}
+
+int RunImportCommand(const AdminArguments& arguments, ImportArguments given) {
+  if (arguments.json) {
+    return FailCommand("import", "an import has no JSON output", kExitBadInput);
+  }
+  if (!given.decimal_sign.empty()) {
+    given.options.decimal_sign = given.decimal_sign == "comma" ? ',' : '.';
+  }
+  PatientClient exchange(arguments.http, arguments.keys);
+  PatientClient auth(given.auth.empty() ? arguments.http : given.auth, arguments.keys);
+  const auto found = exchange.FindVenue();
+  if (!found) {
+    return FailCommand("import", found.error());
+  }
+  ImportVenue venue{
+      .send = [&](RestMethod method, std::string_view path, const RestParameters& parameters) {
+        return path.starts_with("/auth/") ? auth.Send(method, path, parameters)
+                                          : exchange.Send(method, found->Path(path), parameters);
+      }};
+  if (found->is_coordinator) {
+    venue.map = found->map;
+  }
+  const Status status = RunImport(given.options, venue, ImportOutputOnConsole());
+  return status.ok() ? 0 : FailCommand("import", status);
+}
+
+}  // namespace
+
+void AddImportCommand(const AdminBuilder& build) {
+  CLI::App& command = build.Command(
+      "import", "Import assets, markets, users, balances and deposit addresses from CSV files");
+  const auto given = std::make_shared<ImportArguments>();
+  ImportOptions& options = given->options;
+  command.add_option("--assets", options.assets, "Columns: asset, scale");
+  command.add_option("--markets", options.markets,
+                     "Columns: symbol, baseAsset, quoteAsset, scales, filters and fees");
+  CLI::Option* const users =
+      command.add_option("--users", options.users, "Columns: user, [userId]");
+  command.add_option("--balances", options.balances, "Columns: user or userId, asset, amount");
+  command.add_option("--addresses", options.addresses,
+                     "Columns: user or userId, network, address, [tag]");
+  CLI::Option* const codes =
+      command.add_option("--codes", options.codes, "The file that receives the one-time codes")
+          ->needs(users);
+  command.add_flag("--dry-run", options.is_dry_run,
+                   "Report all errors and totals, and change nothing");
+  command.add_option("--name", options.name, "Tells this import's users and balances from others")
+      ->capture_default_str();
+  command.add_option("--decimal-sign", given->decimal_sign, "Default: as the file's numbers show")
+      ->check(CLI::IsMember({"point", "comma"}));
+  command.add_option("--code-days", options.code_days, "How long a one-time code is valid")
+      ->check(CLI::Range(1, 365))
+      ->capture_default_str();
+  command
+      .add_flag("--new-codes", options.renews_codes,
+                "Replace the codes that are lost or have expired")
+      ->needs(codes);
+  command.add_option("--auth", given->auth,
+                     "The Auth service's addresses, separated by commas; default: as --http");
+  build.Calls(command, [arguments = build.arguments(), given] {
+    return RunImportCommand(*arguments, *given);
+  });
+}
+
+}  // namespace lockstep
