@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/time_units.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/ExecutionReport.h"

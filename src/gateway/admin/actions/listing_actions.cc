@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/strings.h"
+#include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/safe_defaults.h"
