@@ -36,6 +36,8 @@ constexpr std::array kRows = {
     Row{AuthErrorKind::kPasswordNeeded, 403, -9117,
         "Such a key is stronger than a login: send the 'password' too."},
     Row{AuthErrorKind::kOnHold, 503, -9113, kOnHoldText},
+    Row{AuthErrorKind::kWrongOneTimeCode, 401, -9118,
+        "The name or the one-time code is wrong, or the code is used or has expired."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");

@@ -43,12 +43,6 @@ std::string Upper(std::string_view text) {
   return upper;
 }
 
-AuthError WrongPasswordCode() {
-  AuthError error = MakeAuthError(AuthErrorKind::kWrongCode);
-  error.message = "The name or the one-time code is wrong, or the code is used or has expired.";
-  return error;
-}
-
 }  // namespace
 
 AuthResult<bool> UserService::UseCode(User& user, std::string_view code) const {
@@ -164,7 +158,8 @@ AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, st
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::string> {
     User user = ReadUserRecord(transaction, user_name).value_or(User());
     if (user.password_code.hash != code_hash || !HasValidPasswordCode(transaction, user)) {
-      return LogRefused(transaction, caller, "REDEEM_CODE", user_name, WrongPasswordCode());
+      return LogRefused(transaction, caller, "REDEEM_CODE", user_name,
+                        MakeAuthError(AuthErrorKind::kWrongOneTimeCode));
     }
     // Whoever issued the code may still know it, and must not gain a role that was granted since.
     if (RolesOf(user) != 0) {

@@ -81,7 +81,7 @@ class UserService {
                                                        std::string_view new_password,
                                                        std::string_view code);
   // Sets the password with a one-time code, and keeps the authenticator. Unless this is an imported
-  // user's first password, it suspends withdrawals. A guess counts as a login. kWrongCode.
+  // user's first password, it suspends withdrawals. A guess counts as a login. kWrongOneTimeCode.
   [[nodiscard]] AuthResult<std::string> RedeemPasswordCode(const Caller& caller,
                                                            std::string_view name,
                                                            std::string_view code,
