@@ -9,7 +9,7 @@
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
   Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events, but for the opening commands 64 and 65 · 70-79 queries and their responses ·
-  80-93 session and subscription messages of the binary gateway · 94-99 listing commands · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
+  80-93 session and subscription messages of the binary gateway · 94-99 listing commands · 100-102 derived market data · 103-109 networks and deposits · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="lockstep.sbe" id="7001" version="1" semanticVersion="1.0"
@@ -286,6 +286,11 @@
       <validValue name="CANCEL_RESTRICTED">93</validValue>
       <validValue name="NOT_RECONCILED">94</validValue>
       <validValue name="STALE_REPAIR">95</validValue>
+      <validValue name="ADDRESS_TAKEN">96</validValue>
+      <validValue name="MEMO_REQUIRED">97</validValue>
+      <validValue name="WITHDRAWAL_STEP">98</validValue>
+      <validValue name="UNKNOWN_DEPOSIT">99</validValue>
+      <validValue name="HAS_SHORTFALL">100</validValue>
     </enum>
     <enum name="HoldingSide" encodingType="uint8" description="Position side. BOTH: one-way mode, with one position per contract. LONG and SHORT: hedge mode, with one position on each side">
       <validValue name="BOTH">0</validValue>
@@ -345,7 +350,7 @@
       <validValue name="TO_FUTURES">4</validValue>
       <validValue name="FROM_FUTURES">5</validValue>
     </enum>
-    <enum name="PaymentState" encodingType="uint8" description="CONFIRMED and the states after it are final. Only a withdrawal has a state other than CONFIRMED">
+    <enum name="PaymentState" encodingType="uint8" description="CONFIRMED and the states after it are final. A deposit is HELD, CONFIRMED or REVERSED, and only a deposit can be REVERSED, even once it is CONFIRMED">
       <validValue name="NONE">0</validValue>
       <validValue name="HELD">1</validValue>
       <validValue name="APPROVED">2</validValue>
@@ -354,6 +359,7 @@
       <validValue name="CANCELED">5</validValue>
       <validValue name="REJECTED">6</validValue>
       <validValue name="RELEASED">7</validValue>
+      <validValue name="REVERSED">8</validValue>
     </enum>
     <enum name="LedgerBook" encodingType="uint8" description="The first three have a balance for each account; the others are house books">
       <validValue name="NONE">0</validValue>
@@ -392,6 +398,7 @@
       <validValue name="FUND_RESULT">19</validValue>
       <validValue name="COLLECTION">20</validValue>
       <validValue name="RECONCILIATION">21</validValue>
+      <validValue name="DEPOSIT_REVERSAL">22</validValue>
     </enum>
     <enum name="SymbolRole" encodingType="uint8" description="A cluster's role for a symbol, according to its own log">
       <validValue name="NONE">0</validValue>
@@ -1529,6 +1536,53 @@
     <field name="header" id="1" type="CommandHeader"/>
     <field name="reserved" id="2" type="uint64"/>
   </sbe:message>
+  <sbe:message name="SetNetworkRules" id="103" description="Since rules 9. Replaces a network's rules for an asset, and credits the held deposits that the new rules allow">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="minDeposit" id="2" type="int64" description="A smaller deposit is held"/>
+    <field name="withdrawalStep" id="3" type="int64" description="The amount that a withdrawal pays is a multiple of this amount"/>
+    <field name="asset" id="4" type="uint32"/>
+    <field name="depositEnabled" id="5" type="uint8" description="0: deposits are held"/>
+    <field name="memoRequired" id="6" type="uint8" description="For all assets on the network, like the patterns"/>
+    <field name="reserved16" id="7" type="uint16"/>
+    <field name="network" id="8" type="Name16"/>
+    <data name="addressPattern" id="9" type="varString" description="A regular expression, which the gateways apply; empty: none"/>
+    <data name="memoPattern" id="10" type="varString"/>
+  </sbe:message>
+  <sbe:message name="ChangeDepositAddress" id="104" description="Since rules 9. Makes an address an account's deposit address, or retires an address">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64" description="0: retires the address. It is never shown again, but deposits still reach its account"/>
+    <field name="network" id="3" type="Name16"/>
+    <data name="address" id="4" type="varString"/>
+    <data name="tag" id="5" type="varString"/>
+  </sbe:message>
+  <sbe:message name="CreditExactDeposit" id="105" description="Since rules 9. A CreditDeposit whose amount has more decimals than the asset">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64" description="0: the account that the address was assigned to"/>
+    <field name="amount" id="3" type="int64" description="Rounded down"/>
+    <field name="dust" id="4" type="int64" description="The rest, in 10^-18 of the asset's smallest unit"/>
+    <field name="asset" id="5" type="uint32"/>
+    <field name="arrivalSeconds" id="6" type="uint32"/>
+    <field name="network" id="7" type="Name16"/>
+    <data name="address" id="8" type="varString"/>
+    <data name="tag" id="9" type="varString"/>
+    <data name="externalId" id="10" type="varString"/>
+  </sbe:message>
+  <sbe:message name="ReverseDeposit" id="106" description="Since rules 9. Takes back a deposit that its network has lost, once. The fields must equal those of the deposit">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64" description="0: the account that the address was assigned to"/>
+    <field name="amount" id="3" type="int64" description="Rounded down"/>
+    <field name="dust" id="4" type="int64" description="The rest, in 10^-18 of the asset's smallest unit"/>
+    <field name="asset" id="5" type="uint32"/>
+    <field name="reserved" id="6" type="uint32"/>
+    <field name="network" id="7" type="Name16"/>
+    <data name="address" id="8" type="varString"/>
+    <data name="tag" id="9" type="varString"/>
+    <data name="externalId" id="10" type="varString"/>
+  </sbe:message>
+  <sbe:message name="ApproveDeposit" id="107" description="Since rules 9. Credits a held deposit">
+    <field name="header" id="1" type="CommandHeader"/>
+    <data name="externalId" id="2" type="varString"/>
+  </sbe:message>
   <sbe:message name="CustodyTerms" id="120" description="The response to SetCustodyTerms; also sent as reference data">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
@@ -1546,6 +1600,31 @@
     <field name="network" id="14" type="Name16"/>
     <field name="unusedAddresses" id="15" type="uint64" description="In the network's pool"/>
   </sbe:message>
+  <sbe:message name="NetworkRules" id="108" description="The response to SetNetworkRules; also sent as reference data">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="minDeposit" id="3" type="int64" description="A smaller deposit is held"/>
+    <field name="withdrawalStep" id="4" type="int64" description="The amount that a withdrawal pays is a multiple of this amount"/>
+    <field name="asset" id="5" type="uint32"/>
+    <field name="depositEnabled" id="6" type="uint8" description="0: deposits are held"/>
+    <field name="memoRequired" id="7" type="uint8" description="For all assets on the network, like the patterns"/>
+    <field name="reserved16" id="8" type="uint16"/>
+    <field name="network" id="9" type="Name16"/>
+    <field name="dueDeposits" id="10" type="uint64" description="In a response: the held deposits that the rules allow, and that a repeat of the command will credit"/>
+    <data name="addressPattern" id="11" type="varString" description="A regular expression, which the gateways apply; empty: none"/>
+    <data name="memoPattern" id="12" type="varString"/>
+  </sbe:message>
+  <sbe:message name="CustodyBalance" id="109" description="A row of a query: an account's funds outside its balances, or with account 0 an asset's totals">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="withdrawing" id="3" type="int64" description="Open withdrawals, with their fees"/>
+    <field name="held" id="4" type="int64" description="Held deposits"/>
+    <field name="shortfall" id="5" type="int64" description="What the reversals of deposits could not take back"/>
+    <field name="dustUnits" id="6" type="int64" description="0, or below 0 after a reversal"/>
+    <field name="dust" id="7" type="int64" description="In 10^-18 of the asset's smallest unit; adds to dustUnits"/>
+    <field name="asset" id="8" type="uint32"/>
+    <field name="reserved" id="9" type="uint32"/>
+  </sbe:message>
   <sbe:message name="AddressReport" id="121" description="A deposit address, or an address on the account's allowlist">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
@@ -1561,7 +1640,7 @@
     <field name="amount" id="4" type="int64" description="Excluding the fee"/>
     <field name="fee" id="5" type="int64"/>
     <field name="createdNs" id="6" type="int64"/>
-    <field name="counterparty" id="7" type="uint64" description="INTERNAL: the receiving account. A HELD withdrawal: its first approver. Once claimed: the claimant"/>
+    <field name="counterparty" id="7" type="uint64" description="INTERNAL: the receiving account. A HELD withdrawal: its first approver. Once claimed: the claimant. A REVERSED deposit: the account's shortfall in the asset"/>
     <field name="owner" id="8" type="uint64" description="The account whose history lists the payment"/>
     <field name="asset" id="9" type="uint32"/>
     <field name="kind" id="10" type="PaymentKind"/>

@@ -107,6 +107,9 @@ BalanceSheet BalanceSheetOf(const EngineParts& parts) {
     for (const auto& row : state.custody->withdrawals.rows()) {
       sheet.withdrawals.push_back(row.value);
     }
+    for (const auto& [key, totals] : state.custody->uncredited.rows()) {
+      sheet.uncredited.push_back({static_cast<std::uint32_t>(key[0]), totals});
+    }
   }
   for (std::uint32_t slot = 1; slot <= state.migrations.count(); ++slot) {
     const SymbolMigration& migration = state.migrations[slot];

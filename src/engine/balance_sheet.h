@@ -46,6 +46,11 @@ struct BalanceSheet {
     sbe::SymbolRole::Value role;
     std::uint32_t parts;  // AWAY: above 0 while orders that have left still lock funds here
   };
+  // What the custody holds of an asset besides the net deposits.
+  struct Uncredited {
+    std::uint32_t asset;
+    CustodyBalance amounts;
+  };
 
   std::int64_t log_position = 0;
   std::int64_t time_ns = 0;
@@ -55,6 +60,7 @@ struct BalanceSheet {
   std::vector<Peer> peers;
   std::vector<Payment> withdrawals;  // open ones; their amounts and fees add up to WITHDRAWALS
   std::vector<Migration> migrations;
+  std::vector<Uncredited> uncredited;
   // For a comparison with other clusters.
   std::uint32_t rules = 0;
   std::vector<TimelineFact> facts;

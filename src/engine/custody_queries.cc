@@ -1,5 +1,6 @@
 #include "engine/custody_queries.h"
 
+#include <algorithm>
 #include <cstdint>
 
 #include "engine/commands/house_commands.h"
@@ -29,6 +30,41 @@ std::uint32_t WriteAddressesOf(EventWriter& events, const CustodyTables& custody
   return rows;
 }
 
+std::uint32_t WriteWithdrawing(EngineParts& parts, std::uint64_t account) {
+  const auto& assets = parts.state.assets;
+  std::uint32_t rows = 0;
+  for (std::uint32_t slot = assets.NextById(0); slot != 0; slot = assets.NextById(slot)) {
+    if (const std::int64_t sum = parts.state.custody->WithdrawingOf(account, assets[slot].id)) {
+      WriteCustodyBalance(parts.events, account, assets[slot].id, {.withdrawing = sum});
+      ++rows;
+    }
+  }
+  return rows;
+}
+
+QuerySummary WriteUncredited(EventWriter& events, const CustodyTables& custody, std::uint64_t skip,
+                             std::uint32_t max_rows) {
+  QuerySummary summary;
+  const auto write_part = [&](auto rows, const auto& write) {
+    std::uint64_t at = std::min<std::uint64_t>(skip, rows.size());
+    skip -= at;
+    for (; at < rows.size() && summary.rows < max_rows; ++at, ++summary.rows) {
+      write(rows[at].key, rows[at].value);
+    }
+    summary.more = summary.more || at < rows.size();
+  };
+  write_part(custody.uncredited.rows(), [&](const TableKey& key, const CustodyBalance& totals) {
+    WriteCustodyBalance(events, 0, static_cast<std::uint32_t>(key[0]), totals);
+  });
+  write_part(custody.shortfalls.rows(), [&](const TableKey& key, std::int64_t owed) {
+    WriteCustodyBalance(events, key[0], static_cast<std::uint32_t>(key[1]), {.shortfall = owed});
+  });
+  write_part(custody.held_deposits.rows(), [&](const TableKey& /*key*/, const Payment& deposit) {
+    WritePaymentReport(events, deposit, true);
+  });
+  return summary;
+}
+
 }  // namespace
 
 QuerySummary QueryCustody(EngineParts& parts, QueryKind kind, std::uint64_t account,
@@ -43,10 +79,20 @@ QuerySummary QueryCustody(EngineParts& parts, QueryKind kind, std::uint64_t acco
   if (kind == QueryKind::kAddresses) {
     return {.rows = WriteAddressesOf(parts.events, custody, account)};
   }
+  if (kind == QueryKind::kWithdrawing) {
+    return {.rows = WriteWithdrawing(parts, account)};
+  }
+  if (kind == QueryKind::kUncredited) {
+    return WriteUncredited(parts.events, custody, skip, max_rows);
+  }
   QuerySummary summary;
   if (kind == QueryKind::kCustodyTerms) {
     for (const auto& row : custody.terms.rows()) {
       WriteCustodyTerms(parts.events, custody, row.value);
+      ++summary.rows;
+    }
+    for (const auto& [key, funds] : custody.asset_rules.rows()) {
+      WriteNetworkRules(parts.events, custody.RulesOf(funds.asset, funds.network));
       ++summary.rows;
     }
     return summary;

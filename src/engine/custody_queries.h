@@ -10,10 +10,12 @@
 namespace lockstep {
 
 constexpr bool IsCustodyQuery(QueryKind kind) {
-  return kind >= QueryKind::kCustodyTerms && kind <= QueryKind::kHouseFunds;
+  return (kind >= QueryKind::kCustodyTerms && kind <= QueryKind::kHouseFunds) ||
+         kind == QueryKind::kUncredited || kind == QueryKind::kWithdrawing;
 }
 
-// Writes the rows. `account` applies to kAddresses; `skip` and `max_rows` apply to kWithdrawals.
+// Writes the rows. `account` applies to kAddresses and kWithdrawing; `skip` and `max_rows` apply to
+// kWithdrawals and kUncredited.
 QuerySummary QueryCustody(EngineParts& parts, QueryKind kind, std::uint64_t account = 0,
                           std::uint64_t skip = 0, std::uint32_t max_rows = 0);
 

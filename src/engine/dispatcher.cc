@@ -84,7 +84,8 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       look_ahead_(parts_.state, parts_.requests, parts_.perpetuals),
       timelines_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
                  migrations_),
-      listings_(parts_.state, parts_.current, parts_.events, parts_.matcher) {}
+      listings_(parts_.state, parts_.current, parts_.events, parts_.matcher),
+      deposits_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
                        std::span<const std::byte> entry) {
@@ -209,6 +210,10 @@ RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
     parts_.perpetuals.OnRulesActivated(previous_rules);
     if (previous_rules < kRulesOfCustody && state.rules() >= kRulesOfCustody) {
       PostOpeningBalances(parts_);
+    }
+    if (previous_rules < kRulesOfNetworks && state.rules() >= kRulesOfNetworks &&
+        state.custody != nullptr) {
+      state.custody->MergeSpellings();
     }
   }
 }
@@ -474,7 +479,16 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
     case sbe::ListWithdrawalAddress::sbeTemplateId():
       return custody_.ListWithdrawalAddress(command);
     case sbe::CreditDeposit::sbeTemplateId():
-      return custody_.CreditDeposit(command);
+    case sbe::CreditExactDeposit::sbeTemplateId():
+      return deposits_.Credit(command);
+    case sbe::ApproveDeposit::sbeTemplateId():
+      return deposits_.Approve(command);
+    case sbe::ReverseDeposit::sbeTemplateId():
+      return deposits_.Reverse(command);
+    case sbe::SetNetworkRules::sbeTemplateId():
+      return deposits_.SetRules(command);
+    case sbe::ChangeDepositAddress::sbeTemplateId():
+      return custody_.ChangeDepositAddress(command);
     case sbe::InternalTransfer::sbeTemplateId():
       return custody_.InternalTransfer(command);
     case sbe::RequestWithdrawal::sbeTemplateId():

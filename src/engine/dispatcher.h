@@ -19,6 +19,7 @@
 #include "engine/commands/withdrawal_commands.h"
 #include "engine/config/engine_limits.h"
 #include "engine/dedup/deduplicator.h"
+#include "engine/deposits/deposit_commands.h"
 #include "engine/engine_parts.h"
 #include "engine/look_ahead.h"
 #include "engine/migration/migration_commands.h"
@@ -94,6 +95,7 @@ class Dispatcher {
   bool is_outgrown_ = false;
   TimelineCommands timelines_;
   ListingCommands listings_;
+  DepositCommands deposits_;
 };
 
 }  // namespace lockstep

@@ -14,6 +14,7 @@
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
 #include "lockstep_sbe/AmendOrder.h"
+#include "lockstep_sbe/ApproveDeposit.h"
 #include "lockstep_sbe/ApproveOpening.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
 #include "lockstep_sbe/CancelAll.h"
@@ -21,6 +22,7 @@
 #include "lockstep_sbe/CancelOrder.h"
 #include "lockstep_sbe/CancelOrderList.h"
 #include "lockstep_sbe/CancelReplace.h"
+#include "lockstep_sbe/ChangeDepositAddress.h"
 #include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/ClosePositions.h"
 #include "lockstep_sbe/CollectFunds.h"
@@ -29,6 +31,7 @@
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/CreditDeposit.h"
+#include "lockstep_sbe/CreditExactDeposit.h"
 #include "lockstep_sbe/CreditOpening.h"
 #include "lockstep_sbe/DelistContract.h"
 #include "lockstep_sbe/DelistSymbol.h"
@@ -44,12 +47,14 @@
 #include "lockstep_sbe/RenameAsset.h"
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
+#include "lockstep_sbe/ReverseDeposit.h"
 #include "lockstep_sbe/SessionStep.h"
 #include "lockstep_sbe/SetAccountStatus.h"
 #include "lockstep_sbe/SetAccountTerms.h"
 #include "lockstep_sbe/SetContract.h"
 #include "lockstep_sbe/SetCustodyTerms.h"
 #include "lockstep_sbe/SetFeeTier.h"
+#include "lockstep_sbe/SetNetworkRules.h"
 #include "lockstep_sbe/SetPoolSizes.h"
 #include "lockstep_sbe/SetSymbolRules.h"
 #include "lockstep_sbe/SetSymbolStatus.h"
@@ -237,6 +242,18 @@ inline constexpr std::array kRows = {
                kNoField, sbe::CollectFunds::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::ClosePositions>(0), kRulesOfCustody, kCustody, {0, kRisk}, kNoMessage,
                kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::SetNetworkRules>(2), kRulesOfNetworks, kCustody, {0, kPermissionAdmin},
+               kNoMessage, kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::ChangeDepositAddress>(2), kRulesOfNetworks, kCustody, {0, kConnectors},
+               kNoMessage, kNoField, sbe::ChangeDepositAddress::targetAccountEncodingOffset(),
+               kPasses),
+    CommandRow(ShapeOf<sbe::CreditExactDeposit>(3), kRulesOfNetworks, kCustody, {0, kConnectors},
+               kNoMessage, kNoField, sbe::CreditExactDeposit::targetAccountEncodingOffset(),
+               kPasses),
+    CommandRow(ShapeOf<sbe::ReverseDeposit>(3), kRulesOfNetworks, kCustody, {0, kConnectors},
+               kNoMessage, kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::ApproveDeposit>(1), kRulesOfNetworks, kCustody, {0, kFinance},
+               kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::TimelineStep>(1), kRulesOfTimelines, kTimeline, {0, kPermissionAdmin},
                kNoMessage, sbe::TimelineStep::symbolEncodingOffset(),
                sbe::TimelineStep::targetAccountEncodingOffset(), kPasses),

@@ -9,6 +9,7 @@
 #include "base/ascii.h"
 #include "base/assert.h"
 #include "base/limits.h"
+#include "protocol/custody.h"
 
 namespace lockstep {
 namespace {
@@ -94,6 +95,45 @@ DecimalError ParseDecimal(std::string_view text, int scale, std::int64_t& units)
     units = -units;
   }
   return DecimalError::kNone;
+}
+
+DecimalError ParseExactAmount(std::string_view text, int scale, ExactAmount& amount) {
+  ExactAmount parsed;
+  DecimalError error = ParseDecimal(text, scale, parsed.units);
+  if (error == DecimalError::kTooPrecise) {
+    const std::size_t dust_at = text.find('.') + 1 + static_cast<std::size_t>(scale);
+    error = ParseDecimal(std::string(text.substr(0, dust_at)) + "0", scale, parsed.units);
+    std::string_view digits = text.substr(dust_at);
+    digits = digits.substr(0, digits.find_last_not_of('0') + 1);
+    if (digits.size() > std::size_t{kDustDecimals}) {
+      return DecimalError::kTooPrecise;
+    }
+    for (std::size_t i = 0; i < std::size_t{kDustDecimals}; ++i) {
+      parsed.dust = parsed.dust * 10 + (i < digits.size() ? digits[i] - '0' : 0);
+    }
+  }
+  if (error != DecimalError::kMalformed && text.starts_with('-')) {
+    return DecimalError::kOutOfRange;
+  }
+  amount = error == DecimalError::kNone ? parsed : amount;
+  return error;
+}
+
+std::string ExactAmountText(ExactAmount amount, int scale) {
+  if (amount.dust == 0) {
+    return DecimalText(amount.units, scale);
+  }
+  std::string text;
+  if (amount.units < 0) {
+    text = "-";
+    amount = {-(amount.units + 1), kDustPerUnit - amount.dust};
+  }
+  AppendDecimal(text, amount.units, scale);
+  const std::size_t point = text.find('.');
+  text.resize(point + 1 + static_cast<std::size_t>(scale));
+  text += std::to_string(kDustPerUnit + amount.dust).substr(1);
+  text.resize(std::max(text.find_last_not_of('0'), point + kTextDecimals) + 1);
+  return text;
 }
 
 }  // namespace lockstep

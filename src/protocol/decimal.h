@@ -28,4 +28,17 @@ enum class DecimalError : std::uint8_t {
 // digits.
 [[nodiscard]] DecimalError ParseDecimal(std::string_view text, int scale, std::int64_t& units);
 
+// An amount with more decimals than its asset: units of 10^-scale, and the dust to add to them.
+struct ExactAmount {
+  std::int64_t units = 0;
+  std::int64_t dust = 0;  // from 0 to below kDustPerUnit
+
+  friend bool operator==(const ExactAmount&, const ExactAmount&) = default;
+};
+
+// Like ParseDecimal, with kDustDecimals more decimals. A negative amount is kOutOfRange.
+[[nodiscard]] DecimalError ParseExactAmount(std::string_view text, int scale, ExactAmount& amount);
+// Like DecimalText, with further decimals only as far as the dust needs them.
+[[nodiscard]] std::string ExactAmountText(ExactAmount amount, int scale);
+
 }  // namespace lockstep

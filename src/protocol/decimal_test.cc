@@ -46,6 +46,21 @@ TEST(DecimalTest, RejectsInvalidInputAndLeavesUnitsUnchanged) {
   EXPECT_EQ(units, 42);
 }
 
+TEST(DecimalTest, AnExactAmountKeepsItsDust) {
+  ExactAmount amount;
+  EXPECT_EQ(ParseExactAmount("0.123456789012345678", 8, amount), DecimalError::kNone);
+  EXPECT_EQ(amount, (ExactAmount{12'345'678, 901'234'567'800'000'000}));
+  EXPECT_EQ(ExactAmountText(amount, 8), "0.123456789012345678");
+  EXPECT_EQ(ParseExactAmount(".5", 0, amount), DecimalError::kNone);
+  EXPECT_EQ(ExactAmountText(amount, 0), "0.50000000");
+  EXPECT_EQ(ExactAmountText({-1, amount.dust}, 2), "-0.00500000");
+  EXPECT_EQ(ParseExactAmount("1." + std::string(26, '1') + "000", 8, amount), DecimalError::kNone);
+  EXPECT_EQ(ParseExactAmount("1." + std::string(27, '1'), 8, amount), DecimalError::kTooPrecise);
+  EXPECT_EQ(ParseExactAmount("-0.000000001", 8, amount), DecimalError::kOutOfRange);
+  EXPECT_EQ(ParseExactAmount("99999999999.000000001", 8, amount), DecimalError::kOutOfRange);
+  EXPECT_EQ(ParseExactAmount("1.000000001x", 8, amount), DecimalError::kMalformed);
+}
+
 TEST(DecimalTest, RoundTrips) {
   for (int scale = 0; scale <= 8; ++scale) {
     for (const std::int64_t units : {std::int64_t{0}, std::int64_t{1}, std::int64_t{-99},

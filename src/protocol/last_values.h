@@ -7,7 +7,7 @@
 
 namespace lockstep {
 
-inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::STALE_REPAIR;
+inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::HAS_SHORTFALL;
 inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::FILL_LIMIT;
 
 // Whether a command rejected for this reason definitely had no effect. A request that is too old to

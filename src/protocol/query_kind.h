@@ -26,6 +26,8 @@ enum class QueryKind : std::uint8_t {
   kReceipt = 17,      // of the withdrawal in orderId, or of the deposit in origClientOrderId
   kAccountList = 18,  // afterOrderId counts the accounts to skip; orderId 1: only disabled ones
   kTestOrder = 19,    // carries the account, and is followed by a NewOrder
+  kUncredited = 20,   // held deposits, dust and shortfalls; afterOrderId counts the rows to skip
+  kWithdrawing = 21,  // of the account in orderId
   // What an import needs to know. afterOrderId counts the rows to skip.
   kOpeningRoom = 22,
   kOpeningBalances = 23,  // of the import whose name is in origClientOrderId

@@ -17,6 +17,7 @@
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FeeTier.h"
+#include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "protocol/contracts.h"
@@ -97,6 +98,11 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
     }
   } else if (template_id == sbe::CustodyTerms::sbeTemplateId()) {
     SetTerms(TakeNetworkTerms(Decode<sbe::CustodyTerms>(message)));
+  } else if (template_id == sbe::NetworkRules::sbeTemplateId()) {
+    const auto [funds, addresses] = TakeNetworkRules(Decode<sbe::NetworkRules>(message));
+    const std::string network(funds.network.view());
+    funds_by_network_[network][funds.asset] = funds;
+    addresses_by_network_[network] = addresses;
   } else if (template_id == sbe::FeeTier::sbeTemplateId()) {
     const auto tier = Decode<sbe::FeeTier>(message);
     const AssetId asset(tier.asset());
@@ -188,6 +194,18 @@ NetworkTerms ReferenceData::WithAssetLimits(NetworkTerms terms) const {
     TightenLimits(terms, custody_terms_[entry->second]);
   }
   return terms;
+}
+
+NetworkRules ReferenceData::RulesOf(AssetId asset, const NetworkName& network) const {
+  NetworkRules rules{.funds = {.asset = asset.value(), .network = network}};
+  const auto known = funds_by_network_.find(std::string(network.view()));
+  if (known != funds_by_network_.end()) {
+    rules.addresses = addresses_by_network_.at(known->first);
+    if (const auto funds = known->second.find(asset.value()); funds != known->second.end()) {
+      rules.funds = funds->second;
+    }
+  }
+  return rules;
 }
 
 const AssetInfo* ReferenceData::FindAsset(AssetId id) const {

@@ -2,7 +2,7 @@
 // turn names into ids and integers into decimals.
 //
 // Reads RulesActivated, AssetDefinition, SymbolDefinition, ContractDefinition, FeeTier and
-// CustodyTerms, from images and live events. The latest definition of each id wins.
+// CustodyTerms, NetworkRules, from images and live events. The latest definition of each id wins.
 // Threads: single-threaded. Each reader of the ring has its own ReferenceData.
 #pragma once
 
@@ -123,6 +123,8 @@ class ReferenceData {
   [[nodiscard]] const NetworkTerms* FindTerms(AssetId asset, std::string_view network) const;
   // Returns `terms` with the strictest limits of all its asset's networks.
   [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
+  // Returns the defaults for what no operator has set.
+  [[nodiscard]] NetworkRules RulesOf(AssetId asset, const NetworkName& network) const;
 
  private:
   void DefineAsset(std::span<const std::byte> message);
@@ -138,6 +140,8 @@ class ReferenceData {
   std::map<AssetId, std::vector<std::string>> former_names_;
   std::map<int, FeeTierInfo> fee_tiers_;
   std::vector<NetworkTerms> custody_terms_;
+  std::map<std::string, std::map<std::uint32_t, NetworkRules::OfAsset>> funds_by_network_;
+  std::map<std::string, NetworkRules::OfAddresses> addresses_by_network_;
   std::multimap<std::uint32_t, std::size_t> terms_by_asset_;  // indexes into custody_terms_
 };
 

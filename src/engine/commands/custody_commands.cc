@@ -4,18 +4,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
-#include <string_view>
 
 #include "base/limits.h"
-#include "base/time_units.h"
 #include "engine/checks/share_checks.h"
-#include "engine/commands/second_operator.h"
 #include "engine/losses/timeline_tables.h"
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
-#include "lockstep_sbe/CreditDeposit.h"
+#include "lockstep_sbe/ChangeDepositAddress.h"
 #include "lockstep_sbe/InternalTransfer.h"
-#include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 #include "lockstep_sbe/ListWithdrawalAddress.h"
 #include "lockstep_sbe/PaymentKind.h"
@@ -26,14 +22,6 @@ namespace lockstep {
 
 const AddressPool* CustodyCommands::FindPool(const NetworkName& network) const {
   return state_.custody == nullptr ? nullptr : state_.custody->pools.Find(NetworkKey(0, network));
-}
-
-std::uint64_t CustodyCommands::OwnerOf(const PaymentAddress& address) const {
-  const CustodyTables& custody = *state_.custody;
-  const std::uint64_t* const number = custody.address_numbers.Find(AddressKey(address));
-  return number == nullptr
-             ? 0
-             : custody.deposit_addresses.Find(NetworkKey(*number, address.network))->account;
 }
 
 RejectReason CustodyCommands::SetTerms(std::span<const std::byte> command) {
@@ -73,22 +61,18 @@ RejectReason CustodyCommands::AddDepositAddress(std::span<const std::byte> comma
   if (!address || address->address.view().empty()) {
     return RejectReason::INVALID_ADDRESS;
   }
-  const AddressPool* const pool = FindPool(address->network);
-  if (pool == nullptr) {
+  if (FindPool(address->network) == nullptr) {
     return RejectReason::UNKNOWN_NETWORK;
   }
   CustodyTables& custody = *state_.custody;
-  if (custody.address_numbers.Find(AddressKey(*address)) == nullptr) {
+  if (custody.FindAddress(*address, state_.rules()) == nullptr) {
     // address_numbers has twice the capacity, and at most two rows for each address.
     if (!HasRoom(custody.deposit_addresses)) {
       return RejectReason::EXCHANGE_FULL;
     }
-    const std::uint64_t number = pool->supplied + 1;
-    custody.pools.Put(NetworkKey(0, address->network), {number, pool->assigned});
-    custody.deposit_addresses.Put(NetworkKey(number, address->network), {*address, 0});
-    custody.address_numbers.Put(AddressKey(*address), number);
+    custody.SupplyAddress(*address, state_.rules());
   }
-  WriteAddressReport(events_, OwnerOf(*address), *address);
+  WriteAddressReport(events_, custody.OwnerOf(*address, state_.rules()), *address);
   return RejectReason::NONE;
 }
 
@@ -128,6 +112,45 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
   return RejectReason::NONE;
 }
 
+RejectReason CustodyCommands::ChangeDepositAddress(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::ChangeDepositAddress>(command);
+  const std::uint64_t account = codec.targetAccount();
+  const auto address = ReadAddress(codec);
+  if (const RejectReason reason = account == 0 ? RejectReason::NONE : CheckTarget(account);
+      reason != RejectReason::NONE) {
+    return reason;
+  }
+  if (!address || address->address.view().empty()) {
+    return RejectReason::INVALID_ADDRESS;
+  }
+  if (FindPool(address->network) == nullptr) {
+    return RejectReason::UNKNOWN_NETWORK;
+  }
+  CustodyTables& custody = *state_.custody;
+  const bool is_known = custody.FindAddress(*address, state_.rules()) != nullptr;
+  const std::uint64_t owner = custody.OwnerOf(*address, state_.rules());
+  if (account == 0) {
+    if (!is_known) {
+      return RejectReason::UNKNOWN_ADDRESS;
+    }
+    custody.RetireAddress(*address);
+  } else if (owner != account) {  // a late repeat must not bring back a replaced address
+    if (owner != 0 || custody.IsContested(*address, state_.rules())) {
+      return RejectReason::ADDRESS_TAKEN;
+    }
+    if (!is_known && !HasRoom(custody.deposit_addresses)) {
+      return RejectReason::EXCHANGE_FULL;
+    }
+    if (!is_known) {
+      custody.SupplyAddress(*address, state_.rules());
+    }
+    EnsureRow(account);
+    custody.GiveAddress(*address, account);
+  }
+  WriteAddressReport(events_, account == 0 ? owner : account, *address);
+  return RejectReason::NONE;
+}
+
 RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> command) {
   auto codec = Decode<sbe::ListWithdrawalAddress>(command);
   const std::uint64_t account = codec.targetAccount();
@@ -142,12 +165,16 @@ RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> c
     return RejectReason::UNKNOWN_NETWORK;
   }
   auto& allowlists = state_.custody->allowlists;
-  std::uint32_t place = state_.custody->PlaceOf(account, *address);
+  std::uint32_t place = state_.custody->PlaceOf(account, *address, state_.rules());
   if (codec.isRemoval() != 0) {
     if (place == kMaxListedAddresses) {
       return RejectReason::UNKNOWN_ADDRESS;
     }
-    allowlists.Erase({account, place});
+    // Older rules have let an account list several spellings.
+    while (place != kMaxListedAddresses) {
+      allowlists.Erase({account, place});
+      place = state_.custody->PlaceOf(account, *address, state_.rules());
+    }
     WriteAddressReport(events_, account, *address);
     return RejectReason::NONE;
   }
@@ -181,88 +208,6 @@ RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> c
 }
 
 // ---- payments ----
-
-// The funds have arrived, so a disabled account is credited too.
-RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) {
-  ExpireReceipts();
-  auto codec = Decode<sbe::CreditDeposit>(command);
-  const bool expires = state_.rules() >= kRulesOfExpiringReceipts;
-  const std::uint32_t arrived_s = expires ? codec.reserved() : 0;
-  const auto address = ReadAddress(codec);
-  const std::string_view external_id = codec.getExternalIdAsStringView();
-  if (!address) {
-    return RejectReason::INVALID_ADDRESS;
-  }
-  if (external_id.empty() || !IsPaymentText(external_id, kMaxExternalIdBytes) ||
-      arrived_s * kNsPerSecond - kNsPerDay > state_.clock.now_ns) {
-    return RejectReason::INVALID_DEFINITION;
-  }
-  if (FindTerms(codec.asset(), address->network) == nullptr) {
-    return RejectReason::UNKNOWN_NETWORK;
-  }
-  CustodyTables& custody = *state_.custody;
-  const std::uint64_t account =
-      codec.targetAccount() != 0 ? codec.targetAccount() : OwnerOf(*address);
-  const Payment deposit{.id = custody.last_payment_id + 1,
-                        .account = account,
-                        .owner = account,
-                        .amount = codec.amount(),
-                        .created_ns = state_.clock.now_ns,
-                        .asset = codec.asset(),
-                        .kind = sbe::PaymentKind::DEPOSIT,
-                        .state = sbe::PaymentState::CONFIRMED,
-                        .address = *address,
-                        .external_id = external_id};
-  const TableKey key = PaymentIdKey(0, external_id);
-  if (const Receipt* const receipt = custody.receipts.Find(key)) {
-    return receipt->content != ContentOf(deposit) ? RejectReason::PAYMENT_ID_REUSED
-                                                  : Respond({.id = receipt->result,
-                                                             .account = account,
-                                                             .kind = deposit.kind,
-                                                             .state = deposit.state},
-                                                            true);
-  }
-  if (custody.MayHaveExpired(arrived_s)) {
-    return RejectReason::NUMBER_FORGOTTEN;
-  }
-  if (account == 0) {
-    return RejectReason::UNKNOWN_ADDRESS;
-  }
-  if (const RejectReason reason = CheckTarget(account); reason != RejectReason::NONE) {
-    return reason;
-  }
-  const std::uint32_t asset = state_.assets.Find(deposit.asset);
-  if (deposit.amount <= 0 ||
-      deposit.amount > limits::kMaxAmount - state_.ledger.Totals(asset).net_deposits) {
-    return RejectReason::INVALID_AMOUNT;
-  }
-  // Undated deposits leave room for withdrawals, and for the dated ones that let receipts expire.
-  const std::uint32_t pool = state_.Capacity(Pool::kAccounts);
-  if (!custody.receipts.HasRoom(expires && arrived_s == 0 ? pool - pool / 8 : pool)) {
-    return RejectReason::EXCHANGE_FULL;
-  }
-  if (const RejectReason reason =
-          AdmitOperatorAction(state_, command, deposit.asset, deposit.amount);
-      reason != RejectReason::NONE) {
-    return reason;
-  }
-
-  custody.last_payment_id = deposit.id;
-  custody.receipts.Put(key, {deposit.id, ContentOf(deposit)});
-  if (expires) {
-    custody.NoteDeposit(arrived_s != 0, state_.clock.now_ns);
-    custody.LetExpire({.id_key = key}, state_.clock.now_ns);
-  }
-  state_.ledger.AddDeposit(asset, deposit.amount);
-  reporter_.ChangeBalance({.reason = sbe::LedgerReason::DEPOSIT,
-                           .account = EnsureRow(account),
-                           .counter_book = sbe::LedgerBook::CUSTODY,
-                           .asset = asset,
-                           .amount = deposit.amount,
-                           .reference = deposit.id,
-                           .note = external_id});
-  return Respond(deposit);
-}
 
 RejectReason CustodyCommands::InternalTransfer(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::InternalTransfer>(command);

@@ -1,4 +1,4 @@
-// The commands for custody terms, addresses, deposits and internal transfers.
+// The commands for custody terms, addresses and internal transfers.
 #pragma once
 
 #include <cstddef>
@@ -16,15 +16,13 @@ class CustodyCommands : public PaymentHandler {
   RejectReason SetTerms(std::span<const std::byte> command);
   RejectReason AddDepositAddress(std::span<const std::byte> command);
   RejectReason AssignDepositAddress(std::span<const std::byte> command);
+  RejectReason ChangeDepositAddress(std::span<const std::byte> command);
   RejectReason ListWithdrawalAddress(std::span<const std::byte> command);
-  RejectReason CreditDeposit(std::span<const std::byte> command);
   RejectReason InternalTransfer(std::span<const std::byte> command);
 
  private:
   // Returns null for a network without terms.
   [[nodiscard]] const AddressPool* FindPool(const NetworkName& network) const;
-  // The account to which a deposit address was assigned; 0: none.
-  [[nodiscard]] std::uint64_t OwnerOf(const PaymentAddress& address) const;
 };
 
 }  // namespace lockstep

@@ -43,6 +43,25 @@ NetworkTerms WithdrawalCommands::WithAssetLimits(NetworkTerms terms) const {
   return terms;
 }
 
+RejectReason WithdrawalCommands::CheckPayable(const Payment& withdrawal) const {
+  const CustodyTables& custody = *state_.custody;
+  // The funds of a reversed deposit may have gone to any account of the customer.
+  const auto owes = [&](AccountSlot slot) {
+    return custody.HasShortfall(state_.accounts[slot].id) ? 1U : 0U;
+  };
+  if (!custody.shortfalls.rows().empty() &&
+      state_.customers.Sum(state_.accounts.Find(withdrawal.account), owes) != 0) {
+    return RejectReason::HAS_SHORTFALL;
+  }
+  const NetworkRules rules = custody.RulesOf(withdrawal.asset, withdrawal.address.network);
+  if (withdrawal.amount % rules.funds.withdrawal_step != 0) {
+    return RejectReason::WITHDRAWAL_STEP;
+  }
+  return rules.addresses.memo_required != 0 && withdrawal.address.tag.view().empty()
+             ? RejectReason::MEMO_REQUIRED
+             : RejectReason::NONE;
+}
+
 RejectReason WithdrawalCommands::CheckTerms(const Payment& withdrawal, const NetworkTerms& terms,
                                             const DailyUsage& usage) const {
   const std::int64_t gross = withdrawal.amount + withdrawal.fee;
@@ -52,9 +71,13 @@ RejectReason WithdrawalCommands::CheckTerms(const Payment& withdrawal, const Net
   if (gross < terms.min_withdrawal || withdrawal.amount <= 0) {
     return RejectReason::BELOW_MIN_WITHDRAWAL;
   }
+  if (const RejectReason reason = CheckPayable(withdrawal); reason != RejectReason::NONE) {
+    return reason;
+  }
   const CustodyTables& custody = *state_.custody;
   const ListedAddress* const listed = custody.allowlists.Find(
-      {withdrawal.account, custody.PlaceOf(withdrawal.account, withdrawal.address)});
+      {withdrawal.account,
+       custody.PlaceOf(withdrawal.account, withdrawal.address, state_.rules())});
   if (listed == nullptr) {
     return RejectReason::UNKNOWN_ADDRESS;
   }
@@ -107,9 +130,12 @@ RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
                      .kind = sbe::PaymentKind::WITHDRAWAL,
                      .address = *address,
                      .client_id = client_id};
+  const std::uint64_t content = ContentOf(withdrawal, ComparedAddress(*address, state_.rules()));
   if (receipt != nullptr) {
-    return receipt->content == ContentOf(withdrawal) ? RespondToRepeat(receipt->result)
-                                                     : RejectReason::PAYMENT_ID_REUSED;
+    // Older rules have hashed the spelling of the request.
+    return receipt->content == content || receipt->content == ContentOf(withdrawal, *address)
+               ? RespondToRepeat(receipt->result)
+               : RejectReason::PAYMENT_ID_REUSED;
   }
   const std::uint32_t today = state_.clock.Today();
   const DailyUsage* const last = custody.usage.Find({account, withdrawal.asset});
@@ -137,11 +163,12 @@ RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
   withdrawal.state =
       withdrawal.approvals_missing == 0 ? PaymentState::APPROVED : PaymentState::HELD;
   custody.last_payment_id = withdrawal.id;
+  custody.AddWithdrawing(withdrawal, 1);
   custody.withdrawals.Put({withdrawal.id}, withdrawal);
   custody.usage.Put({account, withdrawal.asset}, {today, usage.count + 1, usage.amount + gross});
   custody.receipts.Put(OutcomeKey(withdrawal.id), {});  // so that finishing needs no room
   if (!client_id.empty()) {
-    custody.receipts.Put(client_key, {withdrawal.id, ContentOf(withdrawal)});
+    custody.receipts.Put(client_key, {withdrawal.id, content});
   }
   reporter_.ChangeBalance({.reason = sbe::LedgerReason::WITHDRAWAL,
                            .account = slot,
@@ -229,6 +256,9 @@ RejectReason WithdrawalCommands::Claim(Payment withdrawal, std::uint64_t claiman
       TimelineOf(state_).SuspendsWithdrawals()) {
     return RejectReason::WITHDRAWALS_SUSPENDED;
   }
+  if (const RejectReason reason = CheckPayable(withdrawal); reason != RejectReason::NONE) {
+    return reason;
+  }
   withdrawal.state = PaymentState::CLAIMED;
   withdrawal.counterparty = claimant;
   state_.custody->withdrawals.Put({withdrawal.id}, withdrawal);
@@ -237,6 +267,7 @@ RejectReason WithdrawalCommands::Claim(Payment withdrawal, std::uint64_t claiman
 
 RejectReason WithdrawalCommands::Finish(const Payment& withdrawal, std::uint64_t content) {
   --state_.customers.Payments(state_.accounts.Find(withdrawal.account)).withdrawals;
+  state_.custody->AddWithdrawing(withdrawal, -1);
   state_.custody->withdrawals.Erase({withdrawal.id});
   state_.custody->receipts.Put(OutcomeKey(withdrawal.id), {withdrawal.state, content});
   if (state_.rules() >= kRulesOfExpiringReceipts) {

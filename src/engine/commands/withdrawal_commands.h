@@ -22,6 +22,8 @@ class WithdrawalCommands : public PaymentHandler {
   RejectReason Advance(std::span<const std::byte> command);
 
  private:
+  // What must hold at the request, and again at the claim.
+  [[nodiscard]] RejectReason CheckPayable(const Payment& withdrawal) const;
   // Cost: linear in the number of terms, which only the operator adds.
   [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
   // Checks a new withdrawal against the terms and the allowlist. `usage` excludes it.

@@ -1,8 +1,8 @@
 // The replicated state of deposits and withdrawals: "Custody" in docs/matching.md.
 //
-// Only open withdrawals are stored whole. Every other payment leaves a receipt, which recognises a
-// repeat. Old receipts expire, but no deposit is ever credited a second time. The tables have
-// their own memory, which an engine reserves when it gets its first custody command.
+// Only open withdrawals and held deposits are stored whole. Every payment leaves a receipt, which
+// recognises a repeat. Old receipts expire, but no deposit is ever credited a second time. The
+// tables have their own memory, which an engine reserves when it gets its first custody command.
 #pragma once
 
 #include <array>
@@ -14,6 +14,7 @@
 #include "engine/config/engine_limits.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/keyed_table.h"
+#include "lockstep_sbe/PaymentState.h"
 #include "protocol/custody.h"
 
 namespace lockstep {
@@ -45,6 +46,9 @@ struct Receipt {
   std::uint64_t content;  // a hash of the fields that a repeat must share
 };
 
+// Set in the result of a reversed deposit's receipt.
+inline constexpr std::uint64_t kReversedDeposit = std::uint64_t{1} << 63U;
+
 // The receipts of a finished payment that may expire.
 struct ExpiringPayment {
   TableKey id_key{};             // its PaymentIdKey, which may have no receipt
@@ -70,8 +74,10 @@ struct ExpiringPayment {
   constexpr std::uint64_t kPlaces = 4'096;
   return {0, 2, action % kPlaces};
 }
+// The spelling of an address that these rules compare.
+[[nodiscard]] PaymentAddress ComparedAddress(const PaymentAddress& address, std::uint32_t rules);
 // Hashes the account, asset, address, and the amount with its fee.
-[[nodiscard]] std::uint64_t ContentOf(const Payment& payment);
+[[nodiscard]] std::uint64_t ContentOf(const Payment& payment, const PaymentAddress& spelling);
 
 class CustodyTables {
   Arena arena_;
@@ -80,10 +86,46 @@ class CustodyTables {
   explicit CustodyTables(const EngineLimits& engine_limits);
 
   // The place of an address on the account's allowlist; kMaxListedAddresses if it is not listed.
-  [[nodiscard]] std::uint32_t PlaceOf(std::uint64_t account, const PaymentAddress& address) const;
+  [[nodiscard]] std::uint32_t PlaceOf(std::uint64_t account, const PaymentAddress& address,
+                                      std::uint32_t rules) const;
+  // Returns the defaults for what no operator has set.
+  [[nodiscard]] NetworkRules RulesOf(std::uint32_t asset_id, const NetworkName& network) const;
+
+  // ---- deposit addresses ----
+
+  // Returns null for an address that the connector has never supplied.
+  [[nodiscard]] const DepositAddress* FindAddress(const PaymentAddress& address,
+                                                  std::uint32_t rules) const;
+  // Whether two accounts got different spellings of the address before rules 9.
+  [[nodiscard]] bool IsContested(const PaymentAddress& address, std::uint32_t rules) const;
+  // The account that a deposit to the address belongs to; 0: none.
+  [[nodiscard]] std::uint64_t OwnerOf(const PaymentAddress& address, std::uint32_t rules) const;
+  // Adds an unknown address to its network's pool. Requires room.
+  void SupplyAddress(const PaymentAddress& address, std::uint32_t rules);
+  // Since rules 9. Both require a known address; GiveAddress requires one without an account.
+  void GiveAddress(const PaymentAddress& address, std::uint64_t account);
+  void RetireAddress(const PaymentAddress& address);
+  // Call once, when rules 9 begin. Cost: linear in the number of addresses.
+  void MergeSpellings();
+
+  // ---- funds outside the balances; assets are ids ----
+
+  void AddWithdrawing(const Payment& withdrawal, int sign);
+  [[nodiscard]] std::int64_t WithdrawingOf(std::uint64_t account, std::uint32_t asset) const;
+  [[nodiscard]] CustodyBalance UncreditedOf(std::uint32_t asset) const;
+  [[nodiscard]] std::int64_t ShortfallOf(std::uint64_t account, std::uint32_t asset) const;
+  [[nodiscard]] bool HasShortfall(std::uint64_t account) const {
+    return debtors_.Find({account}) != nullptr;
+  }
+  // A new shortfall requires room.
+  void SetShortfall(std::uint64_t account, std::uint32_t asset, std::int64_t amount);
   // The amounts and fees of the open withdrawals. Cost: linear in their number.
   [[nodiscard]] std::int64_t HeldIn(std::uint32_t asset_id) const;
 
+  // ---- receipts ----
+
+  // Returns NONE for an unknown external id.
+  [[nodiscard]] sbe::PaymentState::Value StateOfDeposit(const TableKey& key) const;
   // Requires that the payment has a receipt, so the queue always has room.
   void LetExpire(ExpiringPayment payment, std::int64_t now_ns);
   // Call for each new deposit. Once a deposit's receipt has expired, undated deposits are refused.
@@ -111,6 +153,12 @@ class CustodyTables {
   KeyedTable<DailyUsage, 8> usage;                  // account, asset; and OperatorUsageKey
   KeyedTable<Payment, 1> withdrawals;               // id
   KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey, OutcomeKey, ProposalKey
+  // Since rules 9. Snapshots and digests omit these tables while all of them are empty.
+  KeyedTable<NetworkRules::OfAsset, 1> asset_rules;        // NetworkKey(asset)
+  KeyedTable<NetworkRules::OfAddresses, 1> address_rules;  // NetworkKey(0)
+  KeyedTable<Payment, 1> held_deposits;                    // PaymentIdKey
+  KeyedTable<CustodyBalance, 1> uncredited;                // asset; no more rows than `terms`
+  KeyedTable<std::int64_t, 1> shortfalls;                  // account, asset
 
  private:
   enum QueueKind : std::uint8_t { kDeposits, kWithdrawals };
@@ -130,9 +178,19 @@ class CustodyTables {
     return expiry_.queues[kDeposits].end != 0 || expiry_.queues[kWithdrawals].end != 0;
   }
   void ExpireOldest(QueueKind kind, std::uint32_t accounts, std::int64_t now_ns);
+  [[nodiscard]] bool HasNetworkTables() const {
+    return !asset_rules.rows().empty() || !uncredited.rows().empty();
+  }
+  // Takes an address out of the pool, if it is still there. Returns the address's new number, which
+  // the caller must store under its AddressKey.
+  std::uint64_t TakeFromPool(std::uint64_t number, const NetworkName& network);
+  void MergeSpelling(std::uint64_t number, const NetworkName& network);
 
   Expiry expiry_;
   KeyedTable<ExpiringPayment, 64> expiring_;  // place in the queue, QueueKind
+  // These two follow from other tables, so no snapshot or digest has them.
+  KeyedTable<std::int64_t, 1> withdrawing_;  // account, asset
+  KeyedTable<std::int64_t, 1> debtors_;      // account: the number of its shortfalls
 };
 
 }  // namespace lockstep

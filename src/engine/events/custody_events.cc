@@ -4,7 +4,9 @@
 #include <cstdint>
 
 #include "lockstep_sbe/AddressReport.h"
+#include "lockstep_sbe/CustodyBalance.h"
 #include "lockstep_sbe/CustodyTerms.h"
+#include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PaymentState.h"
@@ -23,6 +25,24 @@ void WriteCustodyTerms(EventWriter& events, const CustodyTables& custody,
   events.FillReply(event, 0, true);
   PutNetworkTerms(event, terms);
   event.unusedAddresses(pool.supplied - pool.assigned);
+  events.Commit(event);
+}
+
+void WriteNetworkRules(EventWriter& events, const NetworkRules& rules, std::uint64_t due_deposits) {
+  constexpr std::size_t kPatternFieldBytes = 2 + kMaxAddressPatternBytes + kMaxMemoPatternBytes;
+  auto event =
+      events.Begin<sbe::NetworkRules, 0, kPatternFieldBytes>(events.context().account, 0, 0);
+  events.FillReply(event, 0, true);
+  event.dueDeposits(due_deposits);
+  PutNetworkRules(event, rules);
+  events.Commit(event);
+}
+
+void WriteCustodyBalance(EventWriter& events, std::uint64_t account, std::uint32_t asset_id,
+                         const CustodyBalance& balance) {
+  auto event = events.Begin<sbe::CustodyBalance>(account, 0, 0);
+  events.FillReply(event, 0, true);
+  PutCustodyBalance(event, asset_id, balance);
   events.Commit(event);
 }
 

@@ -6,23 +6,14 @@
 #include <span>
 
 #include "base/limits.h"
-#include "engine/book/records.h"
 #include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/commands/perpetual_commands.h"
 #include "engine/commands/second_operator.h"
 #include "engine/commands/transfer_commands.h"
 #include "engine/config/pool_sizes.h"
 #include "engine/losses/crossing_journal.h"
 #include "engine/losses/timeline_tables.h"
-#include "engine/matching/mass_cancels.h"
-#include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/timeline/timeline_facts.h"
-#include "lockstep_sbe/HoldingChange.h"
-#include "protocol/contracts.h"
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {
@@ -161,7 +152,7 @@ RejectReason MoneyRepairs::Collect(const TimelineRequest& step, std::int64_t& ta
   const AccountSlot account = state_.accounts.Find(step.account);
   const std::uint32_t asset = state_.assets.Find(step.asset);
   if (step.peer.size() == 0) {
-    taken = FreeFunds(account, asset, ShortfallOf(step));
+    taken = free_funds_.Raise(account, asset, ShortfallOf(step));
     Book(step, 0);
     return RejectReason::NONE;
   }
@@ -169,7 +160,7 @@ RejectReason MoneyRepairs::Collect(const TimelineRequest& step, std::int64_t& ta
   if (step.number != transfers.PairAt(transfers.FindPair(step.peer.view())).last_sent + 1) {
     return RejectReason::STALE_REPAIR;
   }
-  taken = ShortfallOf(step) != 0 ? 0 : FreeFunds(account, asset, step.amount);
+  taken = ShortfallOf(step) != 0 ? 0 : free_funds_.Raise(account, asset, step.amount);
   if (taken != 0) {
     transfers.SkipTo(EnsurePair(step), step.number, true);
     state_.timeline->crossings.Add(CrossingOf(step, true), taken);
@@ -197,42 +188,6 @@ RejectReason MoneyRepairs::Payout(const TimelineRequest& step, std::span<const s
     Book(step, -step.amount);
   }
   return reason;
-}
-
-std::int64_t MoneyRepairs::FreeFunds(AccountSlot account, std::uint32_t asset,
-                                     std::int64_t wanted) {
-  if (account == kNoAccount) {
-    return 0;
-  }
-  const Balance& balance = state_.ledger.Of(account, asset);
-  const bool is_margin = perpetuals_.is_open() && perpetuals_.state().asset() == asset;
-  const auto in_wallet = [&] {
-    return is_margin ? Withdrawable(perpetuals_.state().risk, account) : 0;
-  };
-  MassCancels& cancels = matcher_.mass_cancels();
-  std::uint64_t budget = cancels.Budget();
-  for (const SymbolSlot slot : state_.symbols.by_id()) {
-    const Symbol& symbol = state_.symbols[slot];
-    // A contract's stop orders need no margin, and protect a position.
-    const OrderGroup group = symbol.is_contract ? OrderGroup::kInBook : OrderGroup::kAll;
-    for (const std::uint8_t side : {kBuy, kSell}) {
-      if (AcceptsCancels(state_, symbol) &&
-          (symbol.is_contract ? is_margin : symbol.LockedAsset(side) == asset) &&
-          balance.free + in_wallet() < wanted) {
-        cancels.CancelWithin(
-            budget, account,
-            {.symbol = slot, .side = side, .group = static_cast<std::uint8_t>(group)},
-            EndReason::CANCEL_ALL);
-      }
-    }
-  }
-  if (const std::int64_t amount = std::min(wanted - balance.free, in_wallet()); amount > 0) {
-    PerpetualCommands(state_, current_, reporter_.events(), perpetuals_)
-        .TransferToWallet(account, -amount);
-    perpetuals_.reporter().ReportPosition(account, kNoSymbol, PositionSide::kBoth,
-                                          {.what = sbe::HoldingChange::WALLET, .amount = -amount});
-  }
-  return std::min(wanted, balance.free);
 }
 
 }  // namespace lockstep

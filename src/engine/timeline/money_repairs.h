@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <span>
 
-#include "engine/book/slots.h"
+#include "engine/deposits/free_funds.h"
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
@@ -27,8 +27,7 @@ class MoneyRepairs {
       : state_(state),
         current_(current),
         reporter_(state, current, events),
-        matcher_(matcher),
-        perpetuals_(perpetuals) {}
+        free_funds_(state, current, events, matcher, perpetuals) {}
 
   // Executes END, AGREE, CORRECT, COLLECT or PAYOUT. COLLECT sets `result` to what it has taken.
   // A step that returns a reason has changed nothing, unless it is proposed to a second operator.
@@ -48,14 +47,11 @@ class MoneyRepairs {
   RejectReason Payout(const TimelineRequest& step, std::span<const std::byte> command);
 
   void Book(const TimelineRequest& step, std::int64_t change);
-  // Cancels orders and empties the futures wallet until `wanted` is free. Returns how much of it is.
-  std::int64_t FreeFunds(AccountSlot account, std::uint32_t asset, std::int64_t wanted);
 
   EngineState& state_;
   CurrentCommand& current_;
   Reporter reporter_;
-  Matcher& matcher_;
-  PerpetualMarkets& perpetuals_;
+  FreeFunds free_funds_;
 };
 
 }  // namespace lockstep

@@ -222,8 +222,7 @@ QuerySummary QueryReceipt(const EngineState& state, EventWriter& events, std::ui
   if (const CustodyTables* const custody = state.custody.get(); custody == nullptr) {
     fact.state = sbe::PaymentState::NONE;
   } else if (withdrawal == 0) {
-    const bool is_known = custody->receipts.Find(PaymentIdKey(0, deposit)) != nullptr;
-    fact.state = is_known ? sbe::PaymentState::CONFIRMED : sbe::PaymentState::NONE;
+    fact.state = custody->StateOfDeposit(PaymentIdKey(0, deposit));
   } else if (const Payment* const open = custody->withdrawals.Find({withdrawal})) {
     fact = WithdrawalFact(*open);
   } else if (const Receipt* const outcome = custody->receipts.Find(OutcomeKey(withdrawal))) {

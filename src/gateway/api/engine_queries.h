@@ -108,7 +108,7 @@ struct AssetBalance {
   std::int64_t locked = 0;
 };
 
-// The rows of the custody queries: see the schema's CustodyTerms, AddressReport and HouseFunds.
+// The schema's CustodyTerms, AddressReport, PaymentReport, HouseFunds and CustodyBalance.
 struct CustodyRows {
   struct Terms {
     NetworkTerms terms;
@@ -126,11 +126,18 @@ struct CustodyRows {
     std::int64_t balance;
     std::int64_t collectable;
   };
+  struct Balance {
+    AccountId account;  // none: the asset's totals
+    AssetId asset;
+    CustodyBalance amounts;
+  };
 
   std::vector<Terms> terms;
   std::vector<Address> addresses;
   std::vector<Payment> withdrawals;
   std::vector<Fund> funds;
+  std::vector<Payment> deposits;
+  std::vector<Balance> balances;
 };
 
 // The schema's MarginRow and OpenInterestRow.

@@ -9,7 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/status.h"
 #include "base/strong_id.h"
+#include "history/api/books.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 
@@ -150,7 +152,7 @@ Status DecodeLedgerChunk(std::uint64_t account, std::string_view bytes,
     for (std::uint64_t leg = 0; leg < (shape & kLegCountMask); ++leg, ++row.id.index) {
       const auto [kind, asset] = in.Pair();
       const auto [amount, balance] = in.Pair();
-      row.reason = in.AsEnum(kind >> kReasonShift, sbe::LedgerReason::RECONCILIATION);
+      row.reason = in.AsEnum(kind >> kReasonShift, sbe::LedgerReason::DEPOSIT_REVERSAL);
       row.counter_book = in.AsEnum(kind & kCounterBookMask, sbe::LedgerBook::CLUSTERS);
       row.asset = AssetId(static_cast<std::uint32_t>(asset));
       row.amount = FromZigZag(amount);

@@ -112,6 +112,8 @@ bool MayHaveStamp(const MessageText& message) {
   const std::uint16_t id = message.shape.template_id;
   return id == sbe::Deposit::sbeTemplateId() || id == sbe::Withdraw::sbeTemplateId() ||
          id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId() ||
+         id == sbe::CreditExactDeposit::sbeTemplateId() ||
+         id == sbe::ReverseDeposit::sbeTemplateId() ||
          id == sbe::TimelineStep::sbeTemplateId() || id == sbe::ApproveOpening::sbeTemplateId();
 }
 

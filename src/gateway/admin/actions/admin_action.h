@@ -43,6 +43,7 @@ struct StepOutcome {
   MigrationState migration;           // for migration commands
   std::uint64_t payment_id = 0;       // for deposits and withdrawals
   std::uint64_t payment_account = 0;  // 0: the outcome is replayed
+  std::int64_t shortfall = 0;         // of a reversed deposit
 };
 
 struct ActionStep {
