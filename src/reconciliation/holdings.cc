@@ -22,17 +22,17 @@ namespace {
 
 using UnitsByAsset = std::map<std::uint32_t, std::int64_t>;
 
-// Returns the asset's id and the units.
+// Returns the asset's id and the units, rounded down.
 std::optional<std::pair<std::uint32_t, std::int64_t>> ParseFunds(const ClusterFacts& custodian,
                                                                  const std::string& name,
                                                                  const std::string& amount) {
   const TimelineFact* const asset = FindAssetFact(custodian, name);
-  std::int64_t units = 0;
+  ExactAmount exact;
   if (asset == nullptr ||
-      ParseDecimal(amount, static_cast<int>(asset->detail), units) != DecimalError::kNone) {
+      ParseExactAmount(amount, static_cast<int>(asset->detail), exact) != DecimalError::kNone) {
     return std::nullopt;
   }
-  return std::pair(asset->asset, units);
+  return std::pair(asset->asset, exact.units);
 }
 
 void AddUnits(UnitsByAsset& sums, std::uint32_t asset, std::int64_t units) {

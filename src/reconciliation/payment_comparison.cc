@@ -84,33 +84,37 @@ RestParameters DepositParameters(const CustodyRecord::Deposit& deposit) {
   RestParameters parameters;
   parameters.Add("externalId", deposit.id).Add("asset", deposit.asset);
   parameters.Add("network", deposit.network).Add("amount", deposit.amount);
-  if (deposit.time_ms != 0) {
+  if (deposit.time_ms != 0 && !deposit.is_reversed) {
     parameters.Add("arrivalSeconds",
                    static_cast<std::uint64_t>(deposit.time_ms / (kNsPerSecond / kNsPerMs)));
   }
   return parameters;
 }
 
-Status CreditByAddress(const TimelineClient& client, const std::string& cluster,
+const char* RouteOf(const CustodyRecord::Deposit& deposit) {
+  return deposit.is_reversed ? "deposit/reverse" : "deposit";
+}
+
+Status ReportByAddress(const TimelineClient& client, const std::string& cluster,
                        const CustodyRecord::Deposit& deposit) {
   RestParameters parameters = DepositParameters(deposit);
   parameters.Add("address", deposit.address);
   if (!deposit.tag.empty()) {
     parameters.Add("addressTag", deposit.tag);
   }
-  return client.PostToCustody(cluster, "deposit", parameters);
+  return client.PostToCustody(cluster, RouteOf(deposit), parameters);
 }
 
 // By its address if possible, because the connector repeats it in that form.
-Status CreditLostDeposit(const TimelineClient& client, const std::string& cluster,
-                         const CustodyRecord::Deposit& deposit) {
+Status RepairDeposit(const TimelineClient& client, const std::string& cluster,
+                     const CustodyRecord::Deposit& deposit) {
   if (!deposit.address.empty()) {
-    Status status = CreditByAddress(client, cluster, deposit);
+    Status status = ReportByAddress(client, cluster, deposit);
     if (status.code() != StatusCode::kInvalidArgument || deposit.account == 0) {
       return status;
     }
   }
-  return client.PostToCustody(cluster, "deposit",
+  return client.PostToCustody(cluster, RouteOf(deposit),
                               DepositParameters(deposit).Add("accountId", deposit.account));
 }
 
@@ -125,12 +129,18 @@ Result<PaymentComparison> ComparePayments(const TimelineClient& client, const Cl
   LOCKSTEP_ASSIGN_OR_RETURN(const auto receipts, client.Receipts(cluster.name, "deposits", ids));
   for (std::size_t i = 0; i < ids.size(); ++i) {
     const CustodyRecord::Deposit& deposit = record.deposits[i];
-    if (receipts[i].state != sbe::PaymentState::NONE) {
-      continue;
-    }
-    if (deposit.is_pending) {
+    const std::uint8_t state = receipts[i].state;
+    if (deposit.is_reversed) {
+      if (state != sbe::PaymentState::NONE && state != sbe::PaymentState::REVERSED) {
+        result.deposits.push_back(deposit);
+        result.differences.push_back(fmt::format("{} must reverse deposit {} of {} {}",
+                                                 cluster.name, deposit.id, deposit.amount,
+                                                 deposit.asset));
+      }
+    } else if (state == sbe::PaymentState::HELD ||
+               (state == sbe::PaymentState::NONE && deposit.is_pending)) {
       result.pending.push_back(deposit);
-    } else {
+    } else if (state == sbe::PaymentState::NONE) {
       result.deposits.push_back(deposit);
       result.differences.push_back(fmt::format("{} lacks deposit {} of {} {}", cluster.name,
                                                deposit.id, deposit.amount, deposit.asset));
@@ -142,10 +152,10 @@ Result<PaymentComparison> ComparePayments(const TimelineClient& client, const Cl
 Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterFacts& cluster,
                                     const PaymentComparison& comparison) {
   for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
-    if (deposit.address.empty() || deposit.account == 0) {
+    if (deposit.address.empty() || deposit.account == 0 || deposit.is_reversed) {
       continue;
     }
-    const Status status = CreditByAddress(client, cluster.name, deposit);
+    const Status status = ReportByAddress(client, cluster.name, deposit);
     if (!status.ok() && status.code() != StatusCode::kInvalidArgument) {
       return Error(status.code(), status.message());
     }
@@ -159,7 +169,7 @@ Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterF
 Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
                       const PaymentComparison& comparison, std::vector<std::string>& unrepaired) {
   for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
-    Status status = CreditLostDeposit(client, cluster.name, deposit);
+    Status status = RepairDeposit(client, cluster.name, deposit);
     if (status.code() == StatusCode::kInvalidArgument) {
       unrepaired.push_back(fmt::format("deposit {} of {} {}: {}", deposit.id, deposit.amount,
                                        deposit.asset, status.message()));

@@ -17,7 +17,7 @@ namespace lockstep {
 struct PaymentComparison {
   std::vector<std::string> differences;
   bool needs_timeline = false;  // the cluster has lost a payment, and has not noticed
-  std::vector<CustodyRecord::Deposit> deposits;  // to credit
+  std::vector<CustodyRecord::Deposit> deposits;  // to credit, or to reverse
   std::vector<CustodyRecord::Deposit> pending;   // in the holdings, but not in the books yet
   // The withdrawals that a timeline parks, each with its transaction; empty: it was not paid.
   std::map<std::uint64_t, std::string> parked;

@@ -39,6 +39,7 @@ struct CustodyRecord {
     std::uint64_t account = 0;  // 0: the owner of the address
     std::int64_t time_ms = 0;   // 0: unknown
     bool is_pending = false;    // it has arrived, and the connector will report it
+    bool is_reversed = false;   // its network has lost it
   };
 
   std::vector<Withdrawal> withdrawals{};

@@ -27,15 +27,15 @@ struct NumberParts {
 };
 
 // Reads an exponent such as "E+12" at the end of a number. Returns false if it is invalid.
-bool ParseExponent(std::string_view& text, NumberParts& number) {
+bool ParseExponent(std::string_view& text, NumberParts& number, int max_exponent) {
   const std::size_t at = text.find_first_of("eE");
   if (at == std::string_view::npos) {
     return true;
   }
   std::string_view exponent = text.substr(at + 1);
   exponent.remove_prefix(exponent.starts_with('+') ? 1U : 0U);
-  if (!ParseExact(exponent, number.exponent) || number.exponent < -kMaxDigits ||
-      number.exponent > kMaxDigits) {
+  if (!ParseExact(exponent, number.exponent) || number.exponent < -max_exponent ||
+      number.exponent > max_exponent) {
     return false;
   }
   number.has_exponent = true;
@@ -65,22 +65,16 @@ std::string_view Split(std::string_view text, DecimalSign sign, NumberParts& num
                                                                                : std::string_view();
 }
 
-}  // namespace
-
-bool ParseInteger(std::string_view text, std::int64_t& value) {
-  return ParseExact(text, value) && value >= 0;
-}
-
-std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
-                             std::int64_t& value) {
-  NumberParts number;
+// Returns the error, or "" on success.
+std::string_view ReadParts(std::string_view text, DecimalSign sign, int max_exponent,
+                           NumberParts& number) {
   if (text.empty()) {
     return "is empty";
   }
   if (text.starts_with('-') && text.size() > 1 && IsDigit(text[1])) {
     return "is below 0";
   }
-  if (!ParseExponent(text, number)) {
+  if (!ParseExponent(text, number, max_exponent)) {
     return kNoNumber;
   }
   if (const std::string_view problem = Split(text, sign, number); !problem.empty()) {
@@ -93,6 +87,37 @@ std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
       number.fraction.size() < static_cast<std::size_t>(number.exponent)) {
     return "has lost digits in a spreadsheet: show the column as numbers without decimals there, "
            "and save again";
+  }
+  return {};
+}
+
+// Spreadsheets write an exponent as "E", a sign and two digits. Their scientific format has a fixed
+// number of decimals, as has printf's. Their general format drops only zeros from a small number.
+bool MayBeRounded(std::string_view text, const NumberParts& number, int scale) {
+  constexpr std::size_t kScientificDecimals = 2;
+  constexpr int kLargestGeneralExponent = -5;
+  const std::size_t at = text.find_first_of("eE");
+  if (at == std::string_view::npos || text.size() - at < 4 ||
+      static_cast<int>(number.fraction.size()) - number.exponent >= scale) {
+    return false;
+  }
+  return text[at] == 'e' ? number.fraction.size() > 1 && number.fraction.ends_with('0')
+                         : number.exponent > kLargestGeneralExponent ||
+                               number.fraction.size() == kScientificDecimals;
+}
+
+}  // namespace
+
+bool ParseInteger(std::string_view text, std::int64_t& value) {
+  return ParseExact(text, value) && value >= 0;
+}
+
+std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
+                             std::int64_t& value) {
+  NumberParts number;
+  if (const std::string_view problem = ReadParts(text, sign, kMaxDigits, number);
+      !problem.empty()) {
+    return problem;
   }
   // Some programs write whole numbers as 12.0 or 12.00. More zeros indicate another unit, such as
   // bitcoin instead of satoshi.
@@ -122,6 +147,28 @@ std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
   }
   digits.append(static_cast<std::size_t>(zeros), '0');
   return ParseInteger(digits, value) ? std::string_view() : kNoNumber;
+}
+
+std::string_view ParseFigure(std::string_view text, int scale, DecimalSign sign,
+                             std::string& plain) {
+  constexpr int kMaxExponent = 30;
+  NumberParts number;
+  // Beside whole units, 1.234 is more likely to have a thousands separator than dust.
+  if (const std::string_view problem =
+          ReadParts(text, scale == 0 ? DecimalSign::kEither : sign, kMaxExponent, number);
+      !problem.empty()) {
+    return problem;
+  }
+  if (MayBeRounded(text, number, scale)) {
+    return "may be rounded by a spreadsheet: format the column as text, and enter all the digits";
+  }
+  const std::string padding(kMaxExponent, '0');
+  plain = padding + std::string(number.whole) + std::string(number.fraction) + padding;
+  plain.insert(number.whole.size() + static_cast<std::size_t>(kMaxExponent + number.exponent), ".");
+  plain.erase(0, std::min(plain.find_first_not_of('0'), plain.find('.') - 1));
+  plain.erase(plain.find_last_not_of('0') + 1);
+  plain.erase(plain.size() - (plain.ends_with('.') ? 1 : 0));
+  return {};
 }
 
 std::string_view ParseTime(std::string_view text, DecimalSign sign, std::int64_t& timestamp_ns) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace lockstep {
@@ -21,6 +22,12 @@ enum class DecimalSign : std::uint8_t { kPoint, kEither };
 // append to the number.
 [[nodiscard]] std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
                                            std::int64_t& value);
+
+// Rewrites an amount of money with any number of digits as a plain decimal, such as 236.47. Rejects a
+// figure that a spreadsheet may have rounded by 10^-scale or more, such as 2.10E+06. Reports errors
+// like ParseNumber.
+[[nodiscard]] std::string_view ParseFigure(std::string_view text, int scale, DecimalSign sign,
+                                           std::string& plain);
 
 // Parses a Unix time into nanoseconds. The magnitude gives the unit: seconds, milliseconds,
 // microseconds or nanoseconds. A small value is milliseconds since an arbitrary origin. Reports

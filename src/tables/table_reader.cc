@@ -222,6 +222,11 @@ Status TableReader::ReadNumber(std::size_t column, int scale, std::int64_t& valu
   return problem.empty() ? Status::Ok() : FieldError(column, problem);
 }
 
+Status TableReader::ReadFigure(std::size_t column, int scale, std::string& plain) const {
+  const std::string_view problem = ParseFigure(Field(column), scale, sign(), plain);
+  return problem.empty() ? Status::Ok() : FieldError(column, problem);
+}
+
 Status TableReader::ReadTime(std::size_t column, std::int64_t& timestamp_ns) const {
   const std::string_view problem = ParseTime(Field(column), sign(), timestamp_ns);
   return problem.empty() ? Status::Ok() : FieldError(column, problem);

@@ -42,8 +42,9 @@ class TableReader {
     return FieldAt(field_indexes_[column]);
   }
 
-  // These parse a field as a number or a time. For `scale`, see ParseNumber.
+  // These parse a field as a number or a time. For `scale`, see ParseNumber and ParseFigure.
   [[nodiscard]] Status ReadNumber(std::size_t column, int scale, std::int64_t& value) const;
+  [[nodiscard]] Status ReadFigure(std::size_t column, int scale, std::string& plain) const;
   [[nodiscard]] Status ReadTime(std::size_t column, std::int64_t& timestamp_ns) const;
   // Sets `word` to the field's index among the column's words, ignoring case.
   [[nodiscard]] Status ReadWord(std::size_t column, std::size_t& word) const;

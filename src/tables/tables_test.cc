@@ -87,6 +87,25 @@ TEST(LineReaderTest, RejectsBinaryFilesAndEndlessLines) {
             std::string::npos);
 }
 
+TEST(NumbersTest, AFigureKeepsAllItsDigitsUnlessASpreadsheetMayHaveRoundedIt) {
+  const auto plain = [](std::string_view text) {
+    std::string figure;
+    return ParseFigure(text, 8, DecimalSign::kEither, figure).empty() ? figure : "refused";
+  };
+  EXPECT_EQ(plain("50000,123456789012345678"), "50000.123456789012345678");
+  EXPECT_EQ(plain("0100.00"), "100");
+  EXPECT_EQ(plain("0"), "0");
+  EXPECT_EQ(plain("2.1e+06"), "2100000");  // R
+  EXPECT_EQ(plain("2.1E6"), "2100000");    // Java
+  EXPECT_EQ(plain("1E-05"), "0.00001");
+  EXPECT_EQ(plain("1e-18"), "0.000000000000000001");
+  EXPECT_EQ(plain("2.10000000000000E+06"), "2100000");
+  for (const char* text : {"2.10E+06", "2,1E+06", "2E+06", "2.10e+06", "1.23E-02", "1.23E-05",
+                           "1.43044E+12", "1.234", "-1", "1e400", ""}) {
+    EXPECT_EQ(plain(text), "refused") << text;
+  }
+}
+
 TEST(NumbersTest, ParsesExactlyOrRejects) {
   struct Case {
     const char* text;

@@ -37,7 +37,7 @@ class CustodyRecordReader {
       LOCKSTEP_RETURN_IF_ERROR(table_.ReadWord(kKind, kind));
       LOCKSTEP_RETURN_IF_ERROR(kind == kWithdrawal ? AddWithdrawal()
                                : kind == kHolding  ? AddHolding()
-                                                   : AddDeposit(kind == kPending));
+                                                   : AddDeposit(kind));
     }
   }
 
@@ -54,9 +54,9 @@ class CustodyRecordReader {
     kTag,
     kTime
   };
-  enum Kind : std::uint8_t { kWithdrawal, kDeposit, kPending, kHolding };
-  static constexpr std::array<std::string_view, 4> kKinds = {"withdrawal", "deposit", "pending",
-                                                             "holding"};
+  enum Kind : std::uint8_t { kWithdrawal, kDeposit, kPending, kReversed, kHolding };
+  static constexpr std::array<std::string_view, 5> kKinds = {"withdrawal", "deposit", "pending",
+                                                             "reversed", "holding"};
   static constexpr std::array kColumns = {TableColumn{.name = "kind", .words = kKinds},
                                           TableColumn{.name = "id"},
                                           TableColumn{.name = "account"},
@@ -79,9 +79,10 @@ class CustodyRecordReader {
                                               : lines_.LineError("the withdrawal is listed twice");
   }
 
-  Status AddDeposit(bool is_pending) {
+  Status AddDeposit(std::size_t kind) {
     CustodyRecord::Deposit& row = record_.deposits.emplace_back();
-    row.is_pending = is_pending;
+    row.is_pending = kind == kPending;
+    row.is_reversed = kind == kReversed;
     LOCKSTEP_ASSIGN_OR_RETURN(row.id, Text(kId));
     const bool has_exponent = row.id.find_first_not_of("0123456789.,eE+") == std::string::npos &&
                               (row.id.contains("E+") || row.id.contains("e+"));
@@ -106,7 +107,7 @@ class CustodyRecordReader {
 
   Status AddHolding() {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto asset, Text(kAsset));
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto amount, Amount(0));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto amount, Amount(true));
     return record_.holdings.emplace(asset, amount).second
                ? Status::Ok()
                : lines_.LineError("the asset has a second holding: give one total");
@@ -131,17 +132,18 @@ class CustodyRecordReader {
     return static_cast<std::uint64_t>(id);
   }
 
-  [[nodiscard]] Result<std::string> Amount(std::int64_t min_units = 1) const {
+  [[nodiscard]] Result<std::string> Amount(bool may_be_zero = false) const {
     constexpr int kScale = 8;
-    constexpr std::int64_t kEighteenDigits = 100'000'000'000'000'000;  // too long for the table
-    std::int64_t units = 0;
-    if (ParseDecimal(table_.Field(kAmount), kScale, units) == DecimalError::kOutOfRange ||
-        units >= kEighteenDigits) {
-      return Text(kAmount);
-    }
-    LOCKSTEP_RETURN_IF_ERROR(table_.ReadNumber(kAmount, kScale, units));
-    LOCKSTEP_RETURN_IF_ERROR(Require(units >= min_units, kAmount, " must be above 0"));
-    return DecimalText(units, kScale);
+    std::string amount;
+    LOCKSTEP_RETURN_IF_ERROR(table_.ReadFigure(kAmount, kScale, amount));
+    LOCKSTEP_RETURN_IF_ERROR(Require(may_be_zero || amount != "0", kAmount, " must be above 0"));
+    ExactAmount exact;
+    const DecimalError error = ParseExactAmount(amount, kScale, exact);
+    LOCKSTEP_RETURN_IF_ERROR(
+        Require(error == DecimalError::kNone || error == DecimalError::kOutOfRange, kAmount,
+                " has too many digits"));
+    // An asset with a smaller scale can have larger amounts.
+    return error == DecimalError::kNone ? ExactAmountText(exact, kScale) : amount;
   }
 
   LineReader& lines_;

@@ -21,18 +21,15 @@
 namespace lockstep {
 namespace {
 
-using CustodyBalances = std::vector<std::optional<std::int64_t>>;
+using CustodyBalances = std::vector<std::optional<ExactAmount>>;
 
-Status ReadCustodyBalance(const TableReader& table, int scale, std::int64_t& balance) {
-  // TableReader stops at 17 digits, which is below a billion at scale 8. At scale 0 it also
-  // rejects the eight zero decimals that the API writes.
-  constexpr std::int64_t kEighteenDigits = 100'000'000'000'000'000;
-  if (ParseDecimal(table.Field(1), scale, balance) == DecimalError::kNone &&
-      (balance >= kEighteenDigits || table.Field(1) == DecimalText(balance, scale)) &&
-      balance >= 0) {
-    return Status::Ok();
-  }
-  return table.ReadNumber(1, scale, balance);
+Status ReadCustodyBalance(const LineReader& lines, const TableReader& table, int scale,
+                          ExactAmount& balance) {
+  std::string figure;
+  LOCKSTEP_RETURN_IF_ERROR(table.ReadFigure(1, scale, figure));
+  return ParseExactAmount(figure, scale, balance) == DecimalError::kNone
+             ? Status::Ok()
+             : lines.LineError("the amount has too many digits");
 }
 
 // Returns the balances in the order of `assets`.
@@ -69,7 +66,7 @@ Result<CustodyBalances> ReadCustodyFile(std::span<const ConsolidatedAsset> asset
                                               " is listed twice; give one total for each asset"));
     }
     LOCKSTEP_RETURN_IF_ERROR(
-        ReadCustodyBalance(table, assets[index].owed.scale, balances[index].emplace()));
+        ReadCustodyBalance(*lines, table, assets[index].owed.scale, balances[index].emplace()));
   }
 }
 
@@ -82,21 +79,30 @@ Status CompareWithCustody(std::span<const ConsolidatedAsset> assets, const std::
   }
   InspectTable table = {
       {"asset", "liabilities", "net-deposits", "claimed", "custody", "difference", "result"}};
+  InspectTable uncredited = {{"asset", "held-deposits", "dust"}};
   std::vector<std::string> lacking;
   for (std::size_t i = 0; i < assets.size(); ++i) {
     const ConsolidatedAsset& asset = assets[i];
-    const std::optional<std::int64_t> held = (*balances)[i];
-    const std::int64_t difference = asset.CustodyDifference(held.value_or(0));
-    const auto text = [&](std::int64_t amount) { return DecimalText(amount, asset.owed.scale); };
-    const char* const result = difference < 0 ? "SHORT" : difference > 0 ? "surplus" : "agrees";
-    table.push_back({asset.owed.asset, text(asset.liabilities), text(asset.net_deposits),
-                     text(asset.claimed), held ? text(*held) : "unlisted", text(difference),
+    const std::optional<ExactAmount> balance = (*balances)[i];
+    const ExactAmount difference = asset.CustodyDifference(balance.value_or(ExactAmount()));
+    const auto text = [&](ExactAmount amount) { return ExactAmountText(amount, asset.owed.scale); };
+    const char* const result = difference.units < 0          ? "SHORT"
+                               : difference != ExactAmount() ? "surplus"
+                                                             : "agrees";
+    table.push_back({asset.owed.asset, text({asset.liabilities}), text({asset.net_deposits}),
+                     text({asset.claimed}), balance ? text(*balance) : "unlisted", text(difference),
                      result});
-    if (difference < 0) {
+    if (asset.held != 0 || asset.dust != ExactAmount()) {
+      uncredited.push_back({asset.owed.asset, text({asset.held}), text(asset.dust)});
+    }
+    if (difference.units < 0) {
       lacking.push_back(asset.owed.asset);
     }
   }
   PrintInspectTable(table);
+  if (uncredited.size() > 1) {
+    PrintInspectTable(uncredited);
+  }
   return lacking.empty() ? Status::Ok()
                          : Status(StatusCode::kCorruption,
                                   "audit: the custody holds too little " + JoinWithCommas(lacking));

@@ -86,7 +86,7 @@ TEST_F(ClusterCutTest, NegativeEquityOffsetsNothing) {
                          {0, -25, 0, 1, Book::CUSTODY}};
   const ConsolidatedAsset asset = Consolidate(cut_)->front();
   EXPECT_EQ(asset.owed.accounts, (std::vector<Liability>{{7, 5}, {8, 40}}));
-  EXPECT_EQ(asset.CustodyDifference(25), -20);
+  EXPECT_EQ(asset.CustodyDifference({25}), ExactAmount{-20});
 }
 
 TEST_F(ClusterCutTest, OnlyAClaimedWithdrawalMayAlreadyBePaid) {
@@ -96,9 +96,9 @@ TEST_F(ClusterCutTest, OnlyAClaimedWithdrawalMayAlreadyBePaid) {
       {.account = 7, .amount = 90, .asset = 1, .state = sbe::PaymentState::APPROVED}};
   const ConsolidatedAsset asset = Consolidate(cut_)->front();
   EXPECT_EQ(asset.liabilities, 100);
-  EXPECT_EQ(asset.CustodyDifference(90), -1);
-  EXPECT_EQ(asset.CustodyDifference(91), 0);
-  EXPECT_EQ(asset.CustodyDifference(101), 1);
+  EXPECT_EQ(asset.CustodyDifference({90}), ExactAmount{-1});
+  EXPECT_EQ(asset.CustodyDifference({91}), ExactAmount{0});
+  EXPECT_EQ(asset.CustodyDifference({101}), ExactAmount{1});
 }
 
 TEST_F(ClusterCutTest, AddsUpAnAssetThatOnlyOneClusterHasRenamed) {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/int128.h"
 #include "engine/balance_sheet.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/PaymentState.h"
@@ -53,6 +54,13 @@ class Consolidator {
       ConsolidatedAsset& asset = *by_id.at(withdrawal.asset);
       Owe(asset, asset.withdrawals, withdrawal.account, withdrawal.amount + withdrawal.fee);
       Add(asset.claimed, withdrawal.state == sbe::PaymentState::CLAIMED ? withdrawal.amount : 0);
+    }
+    for (const auto& [id, uncredited] : cluster.sheet.uncredited) {
+      ConsolidatedAsset& asset = *by_id.at(id);
+      Add(asset.held, uncredited.held);
+      Add(asset.dust.units,
+          uncredited.dust_units + (asset.dust.dust + uncredited.dust) / kDustPerUnit);
+      asset.dust.dust = (asset.dust.dust + uncredited.dust) % kDustPerUnit;
     }
     for (const BalanceSheet::Peer& peer : cluster.sheet.peers) {
       for (const BalanceSheet::OpenTransfer& transfer : peer.open) {
@@ -140,10 +148,16 @@ class Consolidator {
 
 }  // namespace
 
-std::int64_t ConsolidatedAsset::CustodyDifference(std::int64_t held) const {
+ExactAmount ConsolidatedAsset::CustodyDifference(ExactAmount balance) const {
+  const auto in_dust = [](Int128 units, std::int64_t rest) { return units * kDustPerUnit + rest; };
   // Liabilities exceed the net deposits if losses have outrun the fees and insurance funds.
-  const std::int64_t needed = std::max(net_deposits, liabilities);
-  return held - std::clamp(held, needed - claimed, needed);
+  const Int128 needed =
+      in_dust(Int128{std::max(net_deposits, liabilities)} + held + dust.units, dust.dust);
+  const Int128 has = in_dust(balance.units, balance.dust);
+  const Int128 difference = has - std::clamp(has, needed - in_dust(claimed, 0), needed);
+  const Int128 rest = (difference % kDustPerUnit + kDustPerUnit) % kDustPerUnit;
+  const Int128 units = std::max<Int128>((difference - rest) / kDustPerUnit, -INT64_MAX);
+  return {static_cast<std::int64_t>(units), static_cast<std::int64_t>(rest)};
 }
 
 Result<std::vector<ConsolidatedAsset>> Consolidate(ClusterCut cut) {

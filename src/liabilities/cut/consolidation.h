@@ -13,6 +13,7 @@
 #include "base/status.h"
 #include "liabilities/cut/cluster_cut.h"
 #include "liabilities/proof_file.h"
+#include "protocol/decimal.h"
 
 namespace lockstep {
 
@@ -28,10 +29,12 @@ struct ConsolidatedAsset {
   std::int64_t insurance = 0;     // the funds' equity
   std::int64_t net_deposits = 0;  // deposits less confirmed withdrawals
   std::int64_t claimed = 0;       // withdrawals that the custody may already have paid
+  std::int64_t held = 0;          // deposits that have arrived and are not credited yet
+  ExactAmount dust{};             // what deposits had below the smallest unit
 
   // Negative: the custody lacks this much. Positive: it holds this much more than the books show.
-  // 0: `held` agrees with the books. Requires held >= 0.
-  [[nodiscard]] std::int64_t CustodyDifference(std::int64_t held) const;
+  // 0: `balance` agrees with the books. Requires balance >= 0.
+  [[nodiscard]] ExactAmount CustodyDifference(ExactAmount balance) const;
 };
 
 // Sorted by name. kInvalidArgument: two clusters give an asset different scales, or a total does
