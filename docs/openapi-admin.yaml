@@ -1050,6 +1050,30 @@ paths:
         - name: withdrawEnable
           in: query
           schema: {type: boolean}
+        - name: withdrawalStep
+          in: query
+          description: 'A withdrawal and its fee are multiples of this amount. Default: the smallest unit'
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: depositEnable
+          in: query
+          description: 'false holds new deposits, and true credits them'
+          schema: {type: boolean}
+        - name: minDeposit
+          in: query
+          description: 'A smaller deposit is held'
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: memoRequired
+          in: query
+          description: 'For all assets on the network, like the patterns'
+          schema: {type: boolean}
+        - name: addressRegex
+          in: query
+          description: 'Up to 200 characters; empty: any address'
+          schema: {type: string}
+        - name: memoRegex
+          in: query
+          description: 'Up to 96 characters; empty: any memo'
+          schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
@@ -1084,7 +1108,40 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/deposit-address:
     post:
-      summary: Add an address to a network's pool. A known address changes nothing
+      summary: Add an address to a network's pool, or give it to an account. A repeat changes nothing
+      parameters:
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - name: accountId
+          in: query
+          description: 'The account whose deposit address this becomes'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AddressAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    delete:
+      summary: Retire a deposit address. It is never shown again, but its deposits still reach its account
       parameters:
         - name: network
           in: query
@@ -1136,7 +1193,8 @@ paths:
         - name: amount
           in: query
           required: true
-          schema: {$ref: '#/components/schemas/Decimal'}
+          description: 'With all its decimals; the credit is rounded down'
+          schema: {$ref: '#/components/schemas/ExactDecimal'}
         - name: address
           in: query
           schema: {type: string}
@@ -1160,6 +1218,98 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/deposit/reverse:
+    post:
+      summary: Take back a deposit that its network has lost, once. The parameters must equal those of the deposit
+      parameters:
+        - name: externalId
+          in: query
+          required: true
+          description: 'Unique across all networks; up to 100 characters'
+          schema: {type: string}
+        - name: asset
+          in: query
+          required: true
+          schema: {type: string}
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: amount
+          in: query
+          required: true
+          description: 'With all its decimals'
+          schema: {$ref: '#/components/schemas/ExactDecimal'}
+        - name: address
+          in: query
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - name: accountId
+          in: query
+          description: 'Instead of address'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/deposit/approve:
+    post:
+      summary: Credit a held deposit
+      parameters:
+        - name: externalId
+          in: query
+          required: true
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/deposits:
+    get:
+      summary: Held deposits, dust and shortfalls
+      parameters:
+        - name: from
+          in: query
+          description: 'The previous page''s `next`'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UncreditedFunds'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawals:
@@ -2211,7 +2361,7 @@ components:
     CustodyTerms:
       type: object
       additionalProperties: false
-      required: [asset, network, minWithdrawal, withdrawalFee, dailyLimit, approvalAbove, secondApprovalAbove, dailyCount, addressDelaySeconds, withdrawEnable, unusedAddresses]
+      required: [asset, network, minWithdrawal, withdrawalFee, dailyLimit, approvalAbove, secondApprovalAbove, dailyCount, addressDelaySeconds, withdrawEnable, withdrawalStep, depositEnable, minDeposit, memoRequired, addressRegex, memoRegex, unusedAddresses]
       properties:
         asset: {type: string}
         network: {type: string}
@@ -2223,11 +2373,17 @@ components:
         dailyCount: {type: integer, format: int64}
         addressDelaySeconds: {type: integer, format: int64}
         withdrawEnable: {type: boolean}
+        withdrawalStep: {$ref: '#/components/schemas/Decimal'}
+        depositEnable: {type: boolean}
+        minDeposit: {$ref: '#/components/schemas/Decimal'}
+        memoRequired: {type: boolean}
+        addressRegex: {type: string}
+        memoRegex: {type: string}
         unusedAddresses: {type: integer, format: int64, description: 'In the network''s pool'}
     CustodyTermsAct:
       type: object
       additionalProperties: false
-      required: [act, position, audit, asset, network, minWithdrawal, withdrawalFee, dailyLimit, approvalAbove, secondApprovalAbove, dailyCount, addressDelaySeconds, withdrawEnable]
+      required: [act, position, audit, asset, network, minWithdrawal, withdrawalFee, dailyLimit, approvalAbove, secondApprovalAbove, dailyCount, addressDelaySeconds, withdrawEnable, withdrawalStep, depositEnable, minDeposit, memoRequired, addressRegex, memoRegex]
       properties:
         act: {type: string}
         position: {type: integer, format: int64}
@@ -2242,6 +2398,13 @@ components:
         dailyCount: {type: integer, format: int64}
         addressDelaySeconds: {type: integer, format: int64}
         withdrawEnable: {type: boolean}
+        withdrawalStep: {$ref: '#/components/schemas/Decimal'}
+        depositEnable: {type: boolean}
+        minDeposit: {$ref: '#/components/schemas/Decimal'}
+        memoRequired: {type: boolean}
+        addressRegex: {type: string}
+        memoRegex: {type: string}
+        dueDeposits: {type: integer, description: 'Held deposits that a repeat of the request will credit. Absent: none'}
     AddressAct:
       type: object
       additionalProperties: false
@@ -2263,9 +2426,52 @@ components:
         position: {type: integer, format: int64}
         audit: {type: integer, format: int64}
         id: {type: integer, format: int64}
-        state: {type: string, enum: [HELD, APPROVED, CLAIMED, CONFIRMED, REJECTED, RELEASED]}
+        state: {type: string, enum: [HELD, APPROVED, CLAIMED, CONFIRMED, REJECTED, RELEASED, REVERSED]}
         alreadyApplied: {type: boolean}
         accountId: {type: integer, format: int64, description: The account that a deposit has credited}
+        dust: {$ref: '#/components/schemas/ExactDecimal', description: 'The part of a deposit below the smallest unit'}
+        shortfall: {$ref: '#/components/schemas/Decimal', description: 'What the account of a reversed deposit still owes in the asset'}
+    ExactDecimal: {type: string, pattern: '^-?[0-9]{1,20}(\.[0-9]{1,26})?$', examples: ['0.123456789012345678']}
+    UncreditedFunds:
+      type: object
+      additionalProperties: false
+      required: [assets, shortfalls, deposits]
+      properties:
+        assets: {type: array, items: {$ref: '#/components/schemas/UncreditedAsset'}}
+        shortfalls: {type: array, items: {$ref: '#/components/schemas/DepositShortfall'}}
+        deposits: {type: array, items: {$ref: '#/components/schemas/HeldDeposit'}}
+        next: {type: integer, format: int64, description: 'Absent on the last page'}
+    UncreditedAsset:
+      type: object
+      additionalProperties: false
+      required: [asset, held, dust, shortfall]
+      properties:
+        asset: {type: string}
+        held: {$ref: '#/components/schemas/Decimal'}
+        dust: {$ref: '#/components/schemas/ExactDecimal'}
+        shortfall: {$ref: '#/components/schemas/Decimal'}
+    DepositShortfall:
+      type: object
+      additionalProperties: false
+      required: [accountId, asset, amount]
+      properties:
+        accountId: {type: integer, format: int64}
+        asset: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+    HeldDeposit:
+      type: object
+      additionalProperties: false
+      required: [id, externalId, accountId, asset, network, address, addressTag, amount, time]
+      properties:
+        id: {type: integer, format: int64}
+        externalId: {type: string}
+        accountId: {type: integer, format: int64}
+        asset: {type: string}
+        network: {type: string}
+        address: {type: string}
+        addressTag: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        time: {type: integer, format: int64}
     Withdrawals:
       type: object
       additionalProperties: false

@@ -3975,7 +3975,7 @@ components:
     Coin:
       type: object
       additionalProperties: false
-      required: [coin, name, depositAllEnable, withdrawAllEnable, free, locked, isLegalMoney, trading, networkList]
+      required: [coin, name, depositAllEnable, withdrawAllEnable, free, locked, withdrawing, isLegalMoney, trading, networkList]
       properties:
         coin: {type: string}
         name: {type: string}
@@ -3983,13 +3983,14 @@ components:
         withdrawAllEnable: {type: boolean}
         free: {$ref: '#/components/schemas/Decimal'}
         locked: {$ref: '#/components/schemas/Decimal'}
+        withdrawing: {$ref: '#/components/schemas/Decimal', description: 'The open withdrawals, with their fees.'}
         isLegalMoney: {type: boolean}
         trading: {const: true}
         networkList: {type: array, items: {$ref: '#/components/schemas/CoinNetwork'}}
     CoinNetwork:
       type: object
       additionalProperties: false
-      required: [network, name, coin, isDefault, depositEnable, withdrawEnable, withdrawIntegerMultiple, withdrawFee, withdrawMin, withdrawMax]
+      required: [network, name, coin, isDefault, depositEnable, withdrawEnable, withdrawIntegerMultiple, withdrawFee, withdrawMin, withdrawMax, depositDust, addressRegex, memoRegex, withdrawTag, sameAddress]
       properties:
         network: {type: string}
         name: {type: string}
@@ -4001,6 +4002,11 @@ components:
         withdrawFee: {$ref: '#/components/schemas/Decimal'}
         withdrawMin: {$ref: '#/components/schemas/Decimal'}
         withdrawMax: {$ref: '#/components/schemas/Decimal', description: 'The daily limit.'}
+        depositDust: {$ref: '#/components/schemas/Decimal', description: 'The min deposit.'}
+        addressRegex: {type: string}
+        memoRegex: {type: string}
+        withdrawTag: {type: boolean, description: 'Whether a withdrawal needs a memo.'}
+        sameAddress: {type: boolean, description: 'The older name of withdrawTag.'}
     AccountInfo:
       type: object
       additionalProperties: false
@@ -4073,11 +4079,11 @@ components:
     Deposit:
       type: object
       additionalProperties: false
-      required: [id, amount, status, coin, network, address, addressTag, transferType, walletType, txId, insertTime, completeTime]
+      required: [id, amount, status, coin, network, address, addressTag, transferType, walletType, txId, insertTime]
       properties:
         id: {type: string}
         amount: {$ref: '#/components/schemas/Decimal'}
-        status: {const: 1}
+        status: {enum: [0, 1, 2], description: '0: held. 1: credited. 2: reversed.'}
         coin: {type: string}
         network: {type: string}
         address: {type: string}

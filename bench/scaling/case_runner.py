@@ -38,6 +38,9 @@ CARRIERS = {
     "ListWithdrawalAddress": "POST /sapi/v1/capital/withdraw/address", "CreditDeposit": "POST /admin/v1/custody/deposit",
     "RequestWithdrawal": "POST /sapi/v1/capital/withdraw/apply", "AdvanceWithdrawal": "POST /admin/v1/custody/withdrawal/approve",
     "InternalTransfer": "POST /sapi/v1/sub-account/universalTransfer", "CollectFunds": "POST /admin/v1/funds/collection",
+    "SetNetworkRules": "PUT /admin/v1/custody/terms, rules", "ChangeDepositAddress": "DELETE /admin/v1/custody/deposit-address",
+    "CreditExactDeposit": "POST /admin/v1/custody/deposit, dust", "ReverseDeposit": "POST /admin/v1/custody/deposit/reverse",
+    "ApproveDeposit": "POST /admin/v1/custody/deposit/approve",
     "TimelineStep": "POST /admin/v1/timeline", "ClosePositions": "DELETE /admin/v1/account/positions"}
 UNSIGNED = ("listenKey", "/map", "/nodes", "exchangeInfo", "coordinator/v1/moves")
 PROBED_ABOVE_US = 10_000

@@ -64,6 +64,13 @@ def custody(run: CaseRunner) -> None:
     run.call("GET /sapi/v1/capital/deposit/address, new", coin="USDT", network=network)
     run.call("POST /admin/v1/custody/deposit", externalId=network, asset="USDT", amount=5, **address)
     owner = {"accountId": run.venue.ids["maker"]}
+    small = {"externalId": f"small-{network}", "asset": "USDT", "amount": "0.5000000001", **address}
+    run.call("PUT /admin/v1/custody/terms, rules", asset="USDT", network=network, minDeposit=1)
+    run.call("POST /admin/v1/custody/deposit, dust", **small)
+    run.call("GET /admin/v1/custody/deposits")
+    run.call("POST /admin/v1/custody/deposit/approve", externalId=small["externalId"])
+    run.call("POST /admin/v1/custody/deposit/reverse", **small)
+    run.call("DELETE /admin/v1/custody/deposit-address", **address)
     run.call("POST /admin/v1/custody/withdrawal-address", **owner, **address)
     paid, released, rejected, cancelled = (run.call("POST /sapi/v1/capital/withdraw/apply", coin="USDT", amount=5, **address)["id"] for _ in range(4))
     for withdrawal in (paid, released):

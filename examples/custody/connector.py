@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Connects one network's wallet to Lockstep: supplies deposit addresses, reports deposits, and pays withdrawals.
+"""Connects one network's wallet to Lockstep: supplies deposit addresses, reports and reverses deposits, and pays withdrawals.
 
 The wallet holds all state, and each step is idempotent, so the connector may be killed at any time.
 LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET hold a key with the CUSTODY role."""
@@ -12,6 +12,7 @@ import sqlite3
 import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from decimal import Decimal
 from typing import Any
 
 from play_chain import PlayChain
@@ -41,6 +42,7 @@ class Connector:
         self.postponed = {item: due for item, due in self.postponed.items() if due > time.monotonic()}
         completed = self.process(self.add_address, self.new_addresses())
         completed += self.process(self.report_deposit, self.wallet.unreported_deposits())
+        completed += self.process(self.reverse_deposit, self.wallet.lost_deposits())
         completed += self.process(self.pay_withdrawal, itertools.chain(self.withdrawals("CLAIMED"), self.withdrawals("APPROVED")))
         return completed > 0
 
@@ -60,7 +62,17 @@ class Connector:
         self.wallet.note_payment(deposit["id"], credit.get("accountId"), self.api.point)
         # After a crash here, the deposit is reported again, and the exchange recognizes its id.
         self.wallet.mark_reported(deposit["id"])
-        logging.info("deposit %(id)s credited: %(amount)s %(asset)s", deposit)
+        # The exchange credits a held deposit by itself, so it needs no second report.
+        logging.info("deposit %s %s: %s %s", deposit["id"], "held" if credit["state"] == "HELD" else "credited", deposit["amount"], deposit["asset"])
+
+    def reverse_deposit(self, deposit: Item) -> None:
+        reversal = self.call("POST", "deposit/reverse", externalId=deposit["id"], network=self.wallet.network, address=deposit["address"],
+                             asset=deposit["asset"], amount=deposit["amount"])
+        self.wallet.note_payment(deposit["id"], reversal.get("accountId"), self.api.point)
+        self.wallet.mark_reversed(deposit["id"])
+        is_short = Decimal(reversal.get("shortfall", 0)) > 0
+        logging.log(logging.ERROR if is_short else logging.WARNING, "deposit %s reversed: %s %s%s", deposit["id"], deposit["amount"], deposit["asset"],
+                    f", and the account still owes {reversal['shortfall']}" if is_short else "")
 
     def withdrawals(self, state: str) -> Iterator[Item]:
         """Yields the withdrawals on this network, except those that another wallet has claimed."""

@@ -23,6 +23,7 @@ CREATE TABLE IF NOT EXISTS holdings (asset TEXT PRIMARY KEY, amount TEXT);
 CREATE TABLE IF NOT EXISTS addresses (address TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS unreported (id TEXT PRIMARY KEY);
 CREATE TABLE IF NOT EXISTS arrivals (id TEXT PRIMARY KEY, seconds TEXT);  -- of deposits, like the time of a block
+CREATE TABLE IF NOT EXISTS losses (id TEXT PRIMARY KEY, is_reversed INTEGER);  -- deposits that a reorganization has removed
 CREATE TABLE IF NOT EXISTS payouts (withdrawal INTEGER PRIMARY KEY, content TEXT, transfer TEXT);  -- no transfer: refused permanently
 CREATE TABLE IF NOT EXISTS notes (payment TEXT PRIMARY KEY, account INTEGER, point TEXT);
 INSERT INTO wallet SELECT 1 + abs(random() % 1000000000) WHERE NOT EXISTS (SELECT * FROM wallet);
@@ -60,7 +61,7 @@ class PlayChain:
         return address
 
     def unreported_deposits(self) -> list[dict[str, str]]:
-        """Returns only deposits that are final, because the exchange never reverses one."""
+        """Returns only deposits that look final, because a customer can spend one at once."""
         with self._lock:
             return [dict(row) for row in self._sql("SELECT id, address, asset, amount, seconds "
                                                    "FROM unreported CROSS JOIN transfers USING (id) LEFT JOIN arrivals USING (id)")]
@@ -68,6 +69,16 @@ class PlayChain:
     def mark_reported(self, deposit: str) -> None:
         with self._transaction():
             self._sql("DELETE FROM unreported WHERE id = ?", [deposit])
+
+    def lost_deposits(self) -> list[dict[str, str]]:
+        """Returns a lost deposit only once it is marked as reported, because a report on its way could arrive after the reversal."""
+        with self._lock:
+            return [dict(row) for row in self._sql("SELECT id, address, asset, amount FROM losses CROSS JOIN transfers USING (id) "
+                                                   "WHERE NOT is_reversed AND id NOT IN unreported")]
+
+    def mark_reversed(self, deposit: str) -> None:
+        with self._transaction():
+            self._sql("UPDATE losses SET is_reversed = 1 WHERE id = ?", [deposit])
 
     def note_payment(self, payment: str, account: int | None, point: str | None) -> None:
         """Stores what the exchange could forget: a payment's account, and a point of the log that includes the payment."""
@@ -108,6 +119,15 @@ class PlayChain:
         with self._transaction():
             return self._transfer("outside", address, "", asset, amount)
 
+    def reorganize(self, deposit: str) -> None:
+        """Removes a deposit from the chain, as a reorganization does."""
+        with self._transaction():
+            lost = self._sql("SELECT * FROM transfers JOIN addresses USING (address) WHERE id = ? AND id NOT IN (SELECT id FROM losses)", [deposit]).fetchone()
+            if lost is None:
+                raise ValueError(f"the chain has no deposit '{deposit}'")
+            self._change_holdings(lost["asset"], -Decimal(lost["amount"]))
+            self._sql("INSERT INTO losses VALUES (?, 0)", [deposit])
+
     def holdings(self) -> dict[str, Decimal]:
         with self._lock:
             return {asset: Decimal(amount) for asset, amount in self._sql("SELECT * FROM holdings ORDER BY asset")}
@@ -122,7 +142,8 @@ class PlayChain:
             rows = self._sql("""
                 SELECT 'withdrawal', withdrawal, account, asset, amount, id, :network, address, ''
                 FROM payouts JOIN transfers ON id = transfer LEFT JOIN notes ON payment = CAST(withdrawal AS TEXT)
-                UNION ALL SELECT iif(payment IS NULL AND id IN unreported, 'pending', 'deposit'), id, account, asset, amount, id, :network, address, seconds
+                UNION ALL SELECT iif(id IN (SELECT id FROM losses), 'reversed', iif(payment IS NULL AND id IN unreported, 'pending', 'deposit')),
+                id, account, asset, amount, id, :network, address, seconds
                 FROM transfers JOIN addresses USING (address) LEFT JOIN arrivals USING (id) LEFT JOIN notes ON payment = id
                 UNION ALL SELECT 'holding', '', '', asset, amount, '', '', '', '' FROM holdings""", {"network": self.network})
             return [("kind", "id", "account", "asset", "amount", "txId", "network", "address", "time"), *map(tuple, rows)]
@@ -160,6 +181,7 @@ def main() -> None:
     send = commands.add_parser("send", help=f"send play money to a deposit address, or to {RESERVE}")
     for name in ("address", "asset", "amount"):
         send.add_argument(name)
+    commands.add_parser("reorganize", help="remove a deposit from the chain; connector.py then reverses it").add_argument("id")
     commands.add_parser("holdings", help="print the wallet's funds as CSV")
     commands.add_parser("transfers", help="print all transfers, oldest first")
     commands.add_parser("payments", help="print the record of payments as CSV, for `lockstep admin reconcile --custody`")
@@ -168,6 +190,8 @@ def main() -> None:
         chain = PlayChain(options.file, create=options.command == "init")
         if options.command == "send":
             print(chain.send(options.address, options.asset, options.amount))
+        elif options.command == "reorganize":
+            chain.reorganize(options.id)
         elif options.command == "holdings":
             print("asset,amount", *(f"{asset},{amount:f}" for asset, amount in chain.holdings().items()), sep="\n")
         elif options.command == "payments":

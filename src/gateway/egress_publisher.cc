@@ -14,6 +14,7 @@
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/CustodyBalance.h"
 #include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FeeTier.h"
@@ -25,6 +26,7 @@
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarginRow.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/OpenInterestRow.h"
 #include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -174,6 +176,8 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::MoveReport::sbeTemplateId():
     case sbe::SymbolPart::sbeTemplateId():
     case sbe::CustodyTerms::sbeTemplateId():
+    case sbe::NetworkRules::sbeTemplateId():
+    case sbe::CustodyBalance::sbeTemplateId():
     case sbe::AddressReport::sbeTemplateId():
     case sbe::PaymentReport::sbeTemplateId():
     case sbe::HouseFunds::sbeTemplateId():

@@ -90,7 +90,10 @@ void MemoryHistory::OnEvent(std::span<const std::byte> message) {
     orders_[key] = std::move(order);
   } else if (template_id == sbe::PaymentReport::sbeTemplateId()) {
     if (const Payment payment = DecodePayment(message); payment.is_repeat == 0) {
-      payments_[{payment.kind, payment.id}] = payment;
+      Payment& row = payments_[{payment.kind, payment.id}];
+      const std::int64_t created_ns = std::max(row.created_ns, payment.created_ns);
+      row = payment;
+      row.created_ns = created_ns;  // a reversal does not know it
     }
   } else if (template_id == sbe::Trade::sbeTemplateId()) {
     auto trade = Decode<sbe::Trade>(message);

@@ -145,6 +145,16 @@ def walk_custody(call, customer):
     customer.signed("GET", "/sapi/v1/capital/deposit/address", coin="USDT")
     call("POST", "custody/deposit", externalId="one", asset="USDT", amount="5", **address)
     call("POST", "custody/deposit", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7, arrivalSeconds=now_ms() // 1000)
+    call("PUT", "custody/terms", asset="USDT", network="PLAY", withdrawalStep="0.01", depositEnable="true", minDeposit=1, memoRequired="false",
+         addressRegex=".+", memoRegex=".+")
+    small = {"externalId": "small", "asset": "USDT", "amount": "0.5000000001"}
+    call("POST", "custody/deposit", **small, **address)
+    assert len(call("GET", "custody/deposits", **{"from": 0})["deposits"]) == 1
+    call("POST", "custody/deposit/approve", externalId="small")
+    call("POST", "custody/deposit/reverse", **small, **address)
+    call("POST", "custody/deposit/reverse", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7)
+    call("POST", "custody/deposit-address", accountId=account, **address)
+    call("DELETE", "custody/deposit-address", **address)
     call("POST", "custody/withdrawal-address", accountId=account, **address)
     paid, released, rejected = (int(customer.signed("POST", "/sapi/v1/capital/withdraw/apply", coin="USDT", amount=5, **address)["id"]) for _ in range(3))
     call("DELETE", "custody/withdrawal-address", accountId=account, **address)

@@ -3,7 +3,12 @@
 #include <fmt/format.h>
 #include <rapidjson/document.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <stdexcept>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "apps/admin/json_table.h"
 #include "auth/key_hold.h"
@@ -270,6 +275,9 @@ std::string UnfinishedText(const std::string& json) {
   if (is_pending) {
     return "the action has not reached every cluster. The Coordinator keeps trying: see `" +
            ProgramCommand() + " admin" + SameOption("--http") + SameOption("--keys") + " actions`";
+  }
+  if (FindJsonMember(action, "dueDeposits") != nullptr) {
+    return "some held deposits are not credited yet: repeat the command";
   }
   if (MemberText(action, "complete") == "false") {
     return "a cluster refused the action";

@@ -12,10 +12,12 @@
 #include <string_view>
 #include <system_error>
 
+#include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "feeder/utc_time.h"
 #include "protocol/decimal.h"
+#include "reconciliation/reconciler.h"
 #include "tables/line_reader.h"
 #include "tables/table_reader.h"
 

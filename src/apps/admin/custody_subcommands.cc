@@ -12,6 +12,7 @@ namespace {
 
 constexpr char kNetworkHelp[] = "Network, e.g. ETH";
 constexpr char kTagHelp[] = "The address's tag or memo";
+constexpr char kDepositIdHelp[] = "The deposit's id in the custody system";
 
 void AddAddressArguments(const AdminBuilder& build, CLI::App& command) {
   build.Argument(command, "network", "network", kNetworkHelp);
@@ -38,44 +39,25 @@ void AddTermsCommands(const AdminBuilder& build, CLI::App& custody) {
                "Time until a new withdrawal address can be used; default: 86400");
   build.Option(terms, "--withdraw-enable", "withdrawEnable",
                "true, or false to suspend withdrawals");
+  build.Option(terms, "--withdrawal-step", "withdrawalStep",
+               "A withdrawal is a multiple of this, e.g. 0.000001 on a network with 6 decimals");
+  build.Option(terms, "--deposit-enable", "depositEnable",
+               "false holds new deposits, and true credits them");
+  build.Option(terms, "--min-deposit", "minDeposit", "Smaller deposits are held");
+  build.Option(terms, "--memo-required", "memoRequired",
+               "true if a withdrawal on this network needs a memo");
+  build.Option(terms, "--address-regex", "addressRegex", "Pattern of this network's addresses");
+  build.Option(terms, "--memo-regex", "memoRegex", "Pattern of this network's memos");
   build.SendsToVenue(terms, RestMethod::kPut, "/admin/v1/custody/terms");
   build.SendsToVenue(*custody.add_subcommand("list", "List the terms of all assets and networks"),
                      RestMethod::kGet, "/admin/v1/custody/terms", AdminView::kTables);
 }
 
-void AddDepositCommands(const AdminBuilder& build, CLI::App& custody) {
-  CLI::App& add =
-      *custody.add_subcommand("add-address", "Add a deposit address to a network's pool");
-  AddAddressArguments(build, add);
-  build.SendsToVenue(add, RestMethod::kPost, "/admin/v1/custody/deposit-address");
-
-  CLI::App& deposit = *custody.add_subcommand("deposit", "Credit a deposit, once for each id");
-  build.Argument(deposit, "asset", "asset", "Asset, e.g. USDT");
-  build.Argument(deposit, "network", "network", kNetworkHelp);
-  build.Argument(deposit, "amount", "amount", "Amount, e.g. 12.5");
-  build.Option(deposit, "--id", "externalId", "The deposit's id in the custody system", true);
-  CLI::App& recipient = *deposit.add_option_group("recipient");
-  build.Option(recipient, "--address", "address", "The deposit address that received the funds");
-  build.Option(recipient, "--account", "accountId", "Account id");
-  recipient.require_option(1);
-  build.Option(deposit, "--tag", "addressTag", kTagHelp);
-  build.Option(deposit, "--arrival", "arrivalSeconds", "When the funds arrived, in Unix seconds");
-  build.SendsToVenue(deposit, RestMethod::kPost, "/admin/v1/custody/deposit");
-}
-
-void AddAllowlistCommand(const AdminBuilder& build, CLI::App& command, RestMethod method) {
-  build.Argument(command, "account", "accountId", "Account id");
-  AddAddressArguments(build, command);
-  build.SendsToVenue(command, method, "/admin/v1/custody/withdrawal-address");
-}
-
-int ListWithdrawals(const VenueContext& context) {
+int PrintCustodyPages(const VenueContext& context, const char* path, AdminView view) {
   RestParameters parameters = context.arguments.ToRequest();
   for (;;) {
-    const auto page = ReadAdminPage(
-        context.client, context.venue.Path("/admin/v1/custody/withdrawals"), parameters);
-    if (const int code = PrintAdminResponse(context.arguments, page, AdminView::kWithdrawals);
-        code != 0) {
+    const auto page = ReadAdminPage(context.client, context.venue.Path(path), parameters);
+    if (const int code = PrintAdminResponse(context.arguments, page, view); code != 0) {
       return code;
     }
     rapidjson::Document document;
@@ -89,11 +71,66 @@ int ListWithdrawals(const VenueContext& context) {
   }
 }
 
+void AddAddressCommands(const AdminBuilder& build, CLI::App& custody) {
+  CLI::App& add = *custody.add_subcommand(
+      "add-address", "Add a deposit address to a network's pool, or give it to an account");
+  AddAddressArguments(build, add);
+  build.Option(add, "--account", "accountId", "Make it this account's address from now on");
+  build.SendsToVenue(add, RestMethod::kPost, "/admin/v1/custody/deposit-address");
+
+  CLI::App& retire = *custody.add_subcommand(
+      "retire-address", "Stop showing a deposit address; its deposits still reach its account");
+  AddAddressArguments(build, retire);
+  build.SendsToVenue(retire, RestMethod::kDelete, "/admin/v1/custody/deposit-address");
+}
+
+void AddDepositArguments(const AdminBuilder& build, CLI::App& command) {
+  build.Argument(command, "asset", "asset", "Asset, e.g. USDT");
+  build.Argument(command, "network", "network", kNetworkHelp);
+  build.Argument(command, "amount", "amount", "Amount with all the network's decimals, e.g. 12.5");
+  build.Option(command, "--id", "externalId", kDepositIdHelp, true);
+  CLI::App& recipient = *command.add_option_group("recipient");
+  build.Option(recipient, "--address", "address", "The deposit address that received the funds");
+  build.Option(recipient, "--account", "accountId", "Account id");
+  recipient.require_option(1);
+  build.Option(command, "--tag", "addressTag", kTagHelp);
+}
+
+void AddDepositCommands(const AdminBuilder& build, CLI::App& custody) {
+  CLI::App& deposit = *custody.add_subcommand("deposit", "Credit a deposit, once for each id");
+  AddDepositArguments(build, deposit);
+  build.Option(deposit, "--arrival", "arrivalSeconds", "When the funds arrived, in Unix seconds");
+  build.SendsToVenue(deposit, RestMethod::kPost, "/admin/v1/custody/deposit");
+
+  CLI::App& reverse =
+      *custody.add_subcommand("reverse", "Take back a deposit that its network has lost");
+  AddDepositArguments(build, reverse);
+  build.SendsToVenue(reverse, RestMethod::kPost, "/admin/v1/custody/deposit/reverse");
+
+  CLI::App& approve = *custody.add_subcommand("approve", "Credit a held deposit");
+  build.Argument(approve, "id", "externalId", kDepositIdHelp);
+  build.SendsToVenue(approve, RestMethod::kPost, "/admin/v1/custody/deposit/approve");
+
+  build.CallsVenue(*custody.add_subcommand("deposits", "List held deposits, dust and shortfalls"),
+                   [](const VenueContext& context) {
+                     return PrintCustodyPages(context, "/admin/v1/custody/deposits",
+                                              AdminView::kTables);
+                   });
+}
+
+void AddAllowlistCommand(const AdminBuilder& build, CLI::App& command, RestMethod method) {
+  build.Argument(command, "account", "accountId", "Account id");
+  AddAddressArguments(build, command);
+  build.SendsToVenue(command, method, "/admin/v1/custody/withdrawal-address");
+}
+
 void AddWithdrawalCommands(const AdminBuilder& build) {
   CLI::App& withdrawal = build.Group("withdrawal", "Review customers' withdrawals");
   CLI::App& list = *withdrawal.add_subcommand("list", "List the open withdrawals");
   build.Option(list, "--state", "state", "HELD, APPROVED or CLAIMED");
-  build.CallsVenue(list, ListWithdrawals);
+  build.CallsVenue(list, [](const VenueContext& context) {
+    return PrintCustodyPages(context, "/admin/v1/custody/withdrawals", AdminView::kWithdrawals);
+  });
   CLI::App& approve = *withdrawal.add_subcommand("approve", "Approve a held withdrawal");
   build.Argument(approve, "id", "id", "Withdrawal id");
   build.SendsToVenue(approve, RestMethod::kPost, "/admin/v1/custody/withdrawal/approve");
@@ -108,6 +145,7 @@ void AddWithdrawalCommands(const AdminBuilder& build) {
 void AddCustodySubcommands(const AdminBuilder& build) {
   CLI::App& custody = build.Group("custody", "Manage networks, addresses and deposits");
   AddTermsCommands(build, custody);
+  AddAddressCommands(build, custody);
   AddDepositCommands(build, custody);
   AddAllowlistCommand(build,
                       *custody.add_subcommand("allow", "Add a withdrawal address to an account"),

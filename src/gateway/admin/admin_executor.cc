@@ -17,8 +17,10 @@
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/PaymentReport.h"
+#include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/PositionsClosed.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
@@ -67,9 +69,15 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       outcome.payment_id = report.paymentId();
       outcome.payment_account = report.header().account();
       outcome.count = report.stateRaw();
+      if (outcome.count == sbe::PaymentState::REVERSED) {
+        outcome.shortfall = static_cast<std::int64_t>(report.counterparty());
+      }
       outcome.already_applied = report.isRepeat() != 0;
       return outcome;
     }
+    case sbe::NetworkRules::sbeTemplateId():
+      outcome.count = Decode<sbe::NetworkRules>(event.message()).dueDeposits();
+      return outcome;
     case sbe::OpeningReport::sbeTemplateId():
       outcome.already_applied =
           Decode<sbe::OpeningReport>(event.message()).fact() == sbe::OpeningFact::CREDITED_BEFORE;

@@ -15,6 +15,7 @@
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
@@ -26,8 +27,9 @@ std::string_view StateName(const Payment& payment) {
 void WriteAllTerms(JsonWriter& json, const ReferenceData& reference,
                    const QueryResponse& response) {
   json.Objects(response.custody.terms, [&](const CustodyRows::Terms& row) {
-    WriteTermsMembers(json, reference.assets().at(AssetId(row.terms.asset)),
-                      reference.WithAssetLimits(row.terms));
+    const AssetId asset(row.terms.asset);
+    WriteTermsMembers(json, reference.assets().at(asset), reference.WithAssetLimits(row.terms),
+                      reference.RulesOf(asset, row.terms.network));
     json.Field("unusedAddresses", row.unused_addresses);
   });
 }
@@ -62,6 +64,38 @@ void WriteWithdrawalMembers(JsonWriter& json, const ReferenceData& reference,
   json.Field("claimant",
              withdrawal.state == sbe::PaymentState::CLAIMED ? withdrawal.counterparty : 0);
   json.TimeField("time", withdrawal.created_ns);
+}
+
+void WriteUncreditedFunds(JsonWriter& json, const ReferenceData& reference,
+                          const CustodyRows& rows) {
+  std::vector<CustodyRows::Balance> totals;
+  std::vector<CustodyRows::Balance> shortfalls;
+  for (const CustodyRows::Balance& row : rows.balances) {
+    (row.account.IsNone() ? totals : shortfalls).push_back(row);
+  }
+  json.ObjectsField("assets", totals, [&](const CustodyRows::Balance& row) {
+    const AssetInfo& asset = reference.assets().at(row.asset);
+    json.Field("asset", asset.name);
+    json.DecimalField("held", row.amounts.held, asset.scale);
+    json.Field("dust", ExactAmountText({row.amounts.dust_units, row.amounts.dust}, asset.scale));
+    json.DecimalField("shortfall", row.amounts.shortfall, asset.scale);
+  });
+  json.ObjectsField("shortfalls", shortfalls, [&](const CustodyRows::Balance& row) {
+    const AssetInfo& asset = reference.assets().at(row.asset);
+    json.Field("accountId", row.account.value());
+    json.Field("asset", asset.name);
+    json.DecimalField("amount", row.amounts.shortfall, asset.scale);
+  });
+  json.ObjectsField("deposits", rows.deposits, [&](const Payment& deposit) {
+    const AssetInfo& asset = reference.assets().at(AssetId(deposit.asset));
+    json.Field("id", deposit.id);
+    json.Field("externalId", deposit.external_id.view());
+    json.Field("accountId", deposit.account);
+    json.Field("asset", asset.name);
+    WriteAddressMembers(json, deposit.address);
+    json.DecimalField("amount", deposit.amount, asset.scale);
+    json.TimeField("time", deposit.created_ns);
+  });
 }
 
 void WriteAccountRow(JsonWriter& json, const ReferenceData& reference, const AccountRow& row) {
@@ -127,6 +161,9 @@ bool MoneyReads::TryHandle(AdminEndpointId endpoint, const ApiCall& call, Parame
     case AdminEndpointId::kWithdrawals:
       Withdrawals(call, reader);
       return true;
+    case AdminEndpointId::kUncreditedFunds:
+      UncreditedFunds(call, reader);
+      return true;
     case AdminEndpointId::kLedger: {
       const auto account =
           reader.Has("accountId") ? std::optional(ReadAccountId(reader)) : std::nullopt;
@@ -162,6 +199,20 @@ void MoneyReads::Withdrawals(const ApiCall& call, ParameterReader& reader) {
     json.EndObject();
   };
   AskEngine(call, reader, QueryKind::kWithdrawals, from, write);
+}
+
+void MoneyReads::UncreditedFunds(const ApiCall& call, ParameterReader& reader) {
+  const auto from = static_cast<std::uint64_t>(reader.Integer("from").value_or(0));
+  const auto write = [from](JsonWriter& json, const ReferenceData& reference,
+                            const QueryResponse& response) {
+    json.BeginObject();
+    WriteUncreditedFunds(json, reference, response.custody);
+    if (response.more) {
+      json.Field("next", from + response.rows);
+    }
+    json.EndObject();
+  };
+  AskEngine(call, reader, QueryKind::kUncredited, from, write);
 }
 
 void MoneyReads::AskEngine(const ApiCall& call, ParameterReader& reader, QueryKind kind,

@@ -28,6 +28,7 @@ class MoneyReads {
   using Write = std::function<void(JsonWriter&, const ReferenceData&, const QueryResponse&)>;
 
   void Withdrawals(const ApiCall& call, ParameterReader& reader);
+  void UncreditedFunds(const ApiCall& call, ParameterReader& reader);
   // Both validate the parameters first.
   void AskEngine(const ApiCall& call, ParameterReader& reader, QueryKind kind, std::uint64_t skip,
                  Write write);

@@ -21,6 +21,7 @@
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/CustodyBalance.h"
 #include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
@@ -29,6 +30,7 @@
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OpenInterestRow.h"
 #include "lockstep_sbe/OpeningReport.h"
+#include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
@@ -81,7 +83,11 @@ void AddCustodyRow(const PrivateEvent& event, CustodyRows& rows) {
     auto row = Decode<sbe::AddressReport>(event.message());
     rows.addresses.push_back({TakePaymentAddress(row), row.listedNs(), event.account});
   } else if (event.template_id == sbe::PaymentReport::sbeTemplateId()) {
-    rows.withdrawals.push_back(DecodePayment(event.message()));
+    const Payment row = DecodePayment(event.message());
+    (row.kind == sbe::PaymentKind::DEPOSIT ? rows.deposits : rows.withdrawals).push_back(row);
+  } else if (event.template_id == sbe::CustodyBalance::sbeTemplateId()) {
+    const auto row = Decode<sbe::CustodyBalance>(event.message());
+    rows.balances.push_back({event.account, AssetId(row.asset()), TakeCustodyBalance(row)});
   } else if (event.template_id == sbe::HouseFunds::sbeTemplateId()) {
     auto row = Decode<sbe::HouseFunds>(event.message());
     rows.funds.push_back({row.book(), AssetId(row.asset()), SymbolId(row.header().symbol()),

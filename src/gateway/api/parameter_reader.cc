@@ -86,6 +86,11 @@ std::optional<std::string_view> ParameterReader::Optional(std::string_view name)
   return found->value;
 }
 
+std::optional<std::string_view> ParameterReader::OptionalOrEmpty(std::string_view name) {
+  const Parameter* const found = Consume(name);
+  return found == nullptr ? std::nullopt : std::optional<std::string_view>(found->value);
+}
+
 std::optional<std::int64_t> ParameterReader::Integer(std::string_view name) {
   const auto text = Optional(name);
   if (!text) {

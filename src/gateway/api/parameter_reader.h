@@ -51,6 +51,8 @@ class ParameterReader {
   std::string_view Mandatory(std::string_view name);
   // Fails with kEmptyParameter if the parameter is present but empty.
   std::optional<std::string_view> Optional(std::string_view name);
+  // Like Optional, but an empty value is allowed.
+  std::optional<std::string_view> OptionalOrEmpty(std::string_view name);
 
   // Accepts digits only (kIllegalCharacters), up to the int64 maximum (kInvalidParameter).
   std::optional<std::int64_t> Integer(std::string_view name);

@@ -14,6 +14,7 @@
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "protocol/contracts.h"
@@ -153,6 +154,7 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
     case sbe::AssetDefinition::sbeTemplateId():
     case sbe::FeeTier::sbeTemplateId():
     case sbe::CustodyTerms::sbeTemplateId():
+    case sbe::NetworkRules::sbeTemplateId():
       state_.reference.Apply(message);
       break;
     case sbe::ContractDefinition::sbeTemplateId(): {

@@ -17,7 +17,9 @@ namespace lockstep {
 [[nodiscard]] inline std::string_view ReadPaymentText(ParameterReader& reader,
                                                       std::string_view name,
                                                       std::size_t max_bytes) {
-  const std::string_view text = reader.Optional(name).value_or("");
+  // Responses have an empty addressTag, and clients send it back.
+  const std::string_view text =
+      (name == "addressTag" ? reader.OptionalOrEmpty(name) : reader.Optional(name)).value_or("");
   if (!IsPaymentText(text, max_bytes)) {
     reader.Fail(ErrorKind::kIllegalCharacters, name,
                 "up to " + std::to_string(max_bytes) +

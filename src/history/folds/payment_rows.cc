@@ -42,6 +42,21 @@ void PutPaymentRow(const Payment& payment, std::uint32_t command_index, RowBatch
            value);
 }
 
+// The engine has forgotten when a credited deposit was created, so its reversal cannot replace its
+// row. The reversal gets a row at time 0 instead, and a scan applies that row to the deposit.
+bool IsReversalRow(const Payment& payment) {
+  return payment.state == sbe::PaymentState::REVERSED && payment.created_ns == 0;
+}
+
+Status ApplyReversal(const HistoryStore& store, const HistoryKey& prefix, Payment& deposit) {
+  std::string value;
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const bool is_reversed,
+      store.Get(HistoryKey(prefix).Put64(0).Put64(deposit.id).Put32(0), value));
+  deposit.state = is_reversed ? std::uint8_t{sbe::PaymentState::REVERSED} : deposit.state;
+  return Status::Ok();
+}
+
 void PutPaymentReport(std::span<const std::byte> event, RowBatch& rows) {
   PutPaymentRow(DecodePayment(event), 0, rows);
 }
@@ -85,8 +100,11 @@ Result<bool> ScanPaymentRows(const HistoryStore& store, const PaymentQuery& quer
     }
     Payment payment;
     LOCKSTEP_RETURN_IF_ERROR(DecodeStoredPayment(cursor.value(), payment));
-    if (payment.created_ns < query.start_ns) {
+    if (payment.created_ns < query.start_ns || IsReversalRow(payment)) {
       break;
+    }
+    if (payment.kind == sbe::PaymentKind::DEPOSIT && payment.created_ns != 0) {
+      LOCKSTEP_RETURN_IF_ERROR(ApplyReversal(store, prefix, payment));
     }
     if ((!query.matches || query.matches(payment)) && ++scan.matched > query.skip) {
       scan.payments.push_back(payment);

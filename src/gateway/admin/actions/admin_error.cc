@@ -114,6 +114,18 @@ ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) 
       return MakeAdminError(AdminErrorKind::kUnknownAddress);
     case Reason::WITHDRAWALS_SUSPENDED:
       return MakeAdminError(AdminErrorKind::kWithdrawalsSuspended);
+    case Reason::ADDRESS_TAKEN:
+      return MakeAdminError(AdminErrorKind::kRefused,
+                            "ADDRESS_TAKEN: another account has this deposit address");
+    case Reason::UNKNOWN_DEPOSIT:
+      return MakeAdminError(AdminErrorKind::kRefused,
+                            "UNKNOWN_DEPOSIT: no held or credited deposit has this external id");
+    case Reason::HAS_SHORTFALL:
+      return MakeAdminError(AdminErrorKind::kRefused,
+                            "HAS_SHORTFALL: the customer still owes a reversed deposit");
+    case Reason::WITHDRAWAL_STEP:
+      return MakeAdminError(AdminErrorKind::kRefused,
+                            "WITHDRAWAL_STEP: the amount is no multiple of the network's step");
     case Reason::NOT_RECONCILED:
       return MakeAdminError(AdminErrorKind::kRefused,
                             "NOT_RECONCILED: money waits for `lockstep admin reconcile`");

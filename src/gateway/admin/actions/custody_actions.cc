@@ -1,5 +1,6 @@
 #include "gateway/admin/actions/custody_actions.h"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -12,15 +13,23 @@
 #include "base/limits.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_requests.h"
+#include "gateway/ledger/address_patterns.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
+#include "lockstep_sbe/ApproveDeposit.h"
+#include "lockstep_sbe/ChangeDepositAddress.h"
 #include "lockstep_sbe/CollectFunds.h"
 #include "lockstep_sbe/CreditDeposit.h"
+#include "lockstep_sbe/CreditExactDeposit.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/ListWithdrawalAddress.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "lockstep_sbe/ReverseDeposit.h"
 #include "lockstep_sbe/SetCustodyTerms.h"
+#include "lockstep_sbe/SetNetworkRules.h"
+#include "protocol/decimal.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -54,6 +63,38 @@ NetworkTerms WithLimitsOf(const NetworkTerms& source, NetworkTerms terms) {
   return terms;
 }
 
+template <std::size_t kBytes>
+void SetPattern(ParameterReader& reader, std::string_view name, FixedText<kBytes>& to) {
+  const auto pattern = reader.OptionalOrEmpty(name);
+  if (!pattern) {
+    return;
+  }
+  if (const std::string_view problem = ProblemOfPattern(*pattern, kBytes); !problem.empty()) {
+    reader.Fail(ErrorKind::kIllegalCharacters, name,
+                "a pattern of up to " + std::to_string(kBytes) + " characters, but this one " +
+                    std::string(problem));
+  }
+  to = *pattern;
+}
+
+// Returns whether the request names any of the rules.
+bool SetNetworkRules(ParameterReader& reader, int scale, NetworkRules& rules) {
+  auto& [funds, addresses] = rules;
+  funds.min_deposit =
+      ReadUnits(reader, "minDeposit", scale, 0, limits::kMaxAmount).value_or(funds.min_deposit);
+  funds.withdrawal_step = ReadUnits(reader, "withdrawalStep", scale, 1, limits::kMaxAmount)
+                              .value_or(funds.withdrawal_step);
+  funds.deposit_enabled =
+      reader.Boolean("depositEnable").value_or(funds.deposit_enabled != 0) ? 1 : 0;
+  addresses.memo_required =
+      reader.Boolean("memoRequired").value_or(addresses.memo_required != 0) ? 1 : 0;
+  SetPattern(reader, "addressRegex", addresses.address_pattern);
+  SetPattern(reader, "memoRegex", addresses.memo_pattern);
+  return std::ranges::any_of(std::array{"minDeposit", "withdrawalStep", "depositEnable",
+                                        "memoRequired", "addressRegex", "memoRegex"},
+                             [&](std::string_view name) { return reader.Has(name); });
+}
+
 AdminAction MakeTerms(const ActionRequest& request, ParameterReader& reader,
                       const ReferenceData& reference) {
   const AssetInfo* const asset = ReadAsset(reader, reference, "asset");
@@ -76,6 +117,16 @@ AdminAction MakeTerms(const ActionRequest& request, ParameterReader& reader,
   SetCount(reader, "addressDelaySeconds", UINT32_MAX, terms.address_delay_s);
   terms.withdraw_enabled =
       reader.Boolean("withdrawEnable").value_or(terms.withdraw_enabled != 0) ? 1 : 0;
+  NetworkRules rules = reference.RulesOf(asset->id, network);
+  const bool sets_rules = SetNetworkRules(reader, asset->scale, rules);
+  if (sets_rules && reference.rules() < kRulesOfNetworks) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kUnderOlderRules));
+  }
+  // Otherwise no amount that a client rounds to the step could be paid.
+  if (terms.withdrawal_fee % rules.funds.withdrawal_step != 0) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kInvalidDefinition,
+                               "withdrawalFee must be a multiple of withdrawalStep"));
+  }
   AdminAction action = CustodyStep<sbe::SetCustodyTerms>(
       request, asset->name, [&](auto& codec) { PutNetworkTerms(codec, terms); });
   // The limits belong to the asset. A step is numbered by its network, so that a retry agrees.
@@ -90,26 +141,54 @@ AdminAction MakeTerms(const ActionRequest& request, ParameterReader& reader,
            .account = request.account});
     }
   }
+  // The rules go first, so that an asset is never offered without them.
+  if (sets_rules) {
+    constexpr std::size_t kStepOfRules = std::size_t{1} << 32U;
+    const auto fill = [&](auto& codec) { PutNetworkRules(codec, rules); };
+    action.steps.insert(action.steps.begin(), {.command = AdminCommand::Of<sbe::SetNetworkRules>(
+                                                   StepId(request.id, kStepOfRules), fill),
+                                               .account = request.account});
+  }
   action.replaces = "the terms of " + asset->name;
-  action.write_response = [asset, terms](JsonWriter& json, const auto& /*outcomes*/) {
-    WriteTermsMembers(json, *asset, terms);
+  action.write_response = [=](JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
+    WriteTermsMembers(json, *asset, terms, rules);
+    if (sets_rules && outcomes.front().count != 0) {
+      json.Field("dueDeposits", outcomes.front().count);
+    }
   };
   return action;
 }
 
-AdminAction MakeDepositAddress(const ActionRequest& request, ParameterReader& reader) {
+AdminAction MakeDepositAddress(const ActionRequest& request, ParameterReader& reader,
+                               const ReferenceData& reference) {
   const PaymentAddress address = ReadPaymentAddress(reader, ReadNetwork(reader));
-  AdminAction action = CustodyStep<sbe::AddDepositAddress>(
-      request, "address", [&](auto& codec) { PutPaymentAddress(codec, address); });
-  action.write_response = [address](JsonWriter& json, const auto& /*outcomes*/) {
+  const bool retires = request.endpoint == AdminEndpointId::kRetireDepositAddress;
+  const AccountId account =
+      !retires && reader.Has("accountId") ? ReadAccountId(reader) : AccountId();
+  if (!retires) {
+    CheckPatterns(reader, reference.RulesOf({}, address.network).addresses, address);
+  }
+  const auto put_address = [&](auto& codec) { PutPaymentAddress(codec, address); };
+  const auto put_change = [&](auto& codec) { put_address(codec.targetAccount(account.value())); };
+  AdminAction action = retires || !account.IsNone()
+                           ? CustodyStep<sbe::ChangeDepositAddress>(request, "address", put_change)
+                           : CustodyStep<sbe::AddDepositAddress>(request, "address", put_address);
+  action.write_response = [account, address](JsonWriter& json, const auto& /*outcomes*/) {
+    if (!account.IsNone()) {
+      json.Field("accountId", account.value());
+    }
     WriteAddressMembers(json, address);
   };
   return action;
 }
 
-AdminAction MakeAllowlistChange(const ActionRequest& request, ParameterReader& reader) {
+AdminAction MakeAllowlistChange(const ActionRequest& request, ParameterReader& reader,
+                                const ReferenceData& reference) {
   const AccountId account = ReadAccountId(reader);
   const PaymentAddress address = ReadPaymentAddress(reader, ReadNetwork(reader));
+  if (request.endpoint == AdminEndpointId::kAllowAddress) {
+    CheckWithdrawalAddress(reader, reference.RulesOf({}, address.network).addresses, address);
+  }
   AdminAction action =
       CustodyStep<sbe::ListWithdrawalAddress>(request, "address", [&](auto& codec) {
         codec.targetAccount(account.value());
@@ -123,13 +202,29 @@ AdminAction MakeAllowlistChange(const ActionRequest& request, ParameterReader& r
   return action;
 }
 
+ExactAmount ReadDepositAmount(ParameterReader& reader, const AssetInfo* asset) {
+  const std::string_view text = reader.Mandatory("amount");
+  ExactAmount amount;
+  if (asset != nullptr &&
+      (ParseExactAmount(text, asset->scale, amount) != DecimalError::kNone || amount.dust == 0)) {
+    // Any error is that of an amount without dust.
+    amount = {.units = ReadUnits(reader, "amount", asset->scale, 1, INT64_MAX).value_or(0)};
+  }
+  return amount;
+}
+
+// Credits a deposit, or reverses it.
 AdminAction MakeDeposit(const ActionRequest& request, ParameterReader& reader,
                         const ReferenceData& reference) {
   const std::string external_id(MandatoryPaymentText(reader, "externalId", kMaxExternalIdBytes));
-  const AssetAmount funds = ReadAssetAmount(reader, reference);
+  const AssetInfo* const asset = ReadAsset(reader, reference, "asset");
+  const ExactAmount amount = ReadDepositAmount(reader, asset);
   PaymentAddress address{.network = ReadNetwork(reader)};
+  const bool reverses = request.endpoint == AdminEndpointId::kReverseDeposit;
   std::uint32_t arrived_s = 0;
-  SetCount(reader, "arrivalSeconds", UINT32_MAX, arrived_s);
+  if (!reverses) {
+    SetCount(reader, "arrivalSeconds", UINT32_MAX, arrived_s);
+  }
   AccountId account;
   if (reader.Has("accountId")) {
     account = ReadAccountId(reader);
@@ -137,21 +232,48 @@ AdminAction MakeDeposit(const ActionRequest& request, ParameterReader& reader,
   } else {
     address = ReadPaymentAddress(reader, address.network);
   }
-  if (reader.failed()) {
+  if (reader.failed() || asset == nullptr) {
     return {};
   }
-  AdminAction action = CustodyStep<sbe::CreditDeposit>(request, "deposit", [&](auto& codec) {
-    codec.targetAccount(account.value()).amount(funds.amount).asset(funds.asset->id.value());
-    codec.reserved(arrived_s);
+  const auto put = [&](auto& codec) {
+    codec.targetAccount(account.value()).amount(amount.units).asset(asset->id.value());
     PutPaymentAddress(codec, address);
     codec.putExternalId(external_id);
-  });
-  action.write_response = [](JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
+  };
+  AdminAction action;
+  if (reverses) {
+    action = CustodyStep<sbe::ReverseDeposit>(request, "deposit",
+                                              [&](auto& codec) { put(codec.dust(amount.dust)); });
+  } else if (amount.dust != 0) {
+    action = CustodyStep<sbe::CreditExactDeposit>(request, "deposit", [&](auto& codec) {
+      put(codec.dust(amount.dust).arrivalSeconds(arrived_s));
+    });
+  } else {
+    action = CustodyStep<sbe::CreditDeposit>(request, "deposit",
+                                             [&](auto& codec) { put(codec.reserved(arrived_s)); });
+  }
+  action.write_response = [amount, scale = asset->scale](JsonWriter& json,
+                                                         const std::vector<StepOutcome>& outcomes) {
+    const StepOutcome& outcome = outcomes.front();
     WritePaymentOutcome(json, outcomes);
-    if (outcomes.front().payment_account != 0) {
-      json.Field("accountId", outcomes.front().payment_account);
+    if (outcome.payment_account != 0) {
+      json.Field("accountId", outcome.payment_account);
+    }
+    if (amount.dust != 0) {
+      json.Field("dust", ExactAmountText({.dust = amount.dust}, scale));
+    }
+    if (outcome.count == sbe::PaymentState::REVERSED && !outcome.replayed) {
+      json.DecimalField("shortfall", outcome.shortfall, scale);
     }
   };
+  return action;
+}
+
+AdminAction MakeDepositApproval(const ActionRequest& request, ParameterReader& reader) {
+  const std::string external_id(MandatoryPaymentText(reader, "externalId", kMaxExternalIdBytes));
+  AdminAction action = CustodyStep<sbe::ApproveDeposit>(
+      request, "deposit", [&](auto& codec) { codec.putExternalId(external_id); });
+  action.write_response = WritePaymentOutcome;
   return action;
 }
 
@@ -229,7 +351,8 @@ AdminAction MakeCollection(const ActionRequest& request, ParameterReader& reader
 
 }  // namespace
 
-void WriteTermsMembers(JsonWriter& json, const AssetInfo& asset, const NetworkTerms& terms) {
+void WriteTermsMembers(JsonWriter& json, const AssetInfo& asset, const NetworkTerms& terms,
+                       const NetworkRules& rules) {
   json.Field("asset", asset.name);
   json.Field("network", terms.network.view());
   for (const auto& [name, member] : kAmountTerms) {
@@ -238,6 +361,12 @@ void WriteTermsMembers(JsonWriter& json, const AssetInfo& asset, const NetworkTe
   json.Field("dailyCount", terms.daily_count);
   json.Field("addressDelaySeconds", terms.address_delay_s);
   json.Field("withdrawEnable", terms.withdraw_enabled != 0);
+  json.DecimalField("withdrawalStep", rules.funds.withdrawal_step, asset.scale);
+  json.Field("depositEnable", rules.funds.deposit_enabled != 0);
+  json.DecimalField("minDeposit", rules.funds.min_deposit, asset.scale);
+  json.Field("memoRequired", rules.addresses.memo_required != 0);
+  json.Field("addressRegex", rules.addresses.address_pattern.view());
+  json.Field("memoRegex", rules.addresses.memo_pattern.view());
 }
 
 AdminAction MakeCustodyAction(const ActionRequest& request, ParameterReader& reader,
@@ -246,12 +375,16 @@ AdminAction MakeCustodyAction(const ActionRequest& request, ParameterReader& rea
     case AdminEndpointId::kSetCustodyTerms:
       return MakeTerms(request, reader, reference);
     case AdminEndpointId::kAddDepositAddress:
-      return MakeDepositAddress(request, reader);
+    case AdminEndpointId::kRetireDepositAddress:
+      return MakeDepositAddress(request, reader, reference);
     case AdminEndpointId::kAllowAddress:
     case AdminEndpointId::kDisallowAddress:
-      return MakeAllowlistChange(request, reader);
+      return MakeAllowlistChange(request, reader, reference);
     case AdminEndpointId::kCreditDeposit:
+    case AdminEndpointId::kReverseDeposit:
       return MakeDeposit(request, reader, reference);
+    case AdminEndpointId::kApproveDeposit:
+      return MakeDepositApproval(request, reader);
     case AdminEndpointId::kApproveWithdrawal:
       return MakeWithdrawalStep(request, reader, sbe::PaymentState::APPROVED);
     case AdminEndpointId::kRejectWithdrawal:

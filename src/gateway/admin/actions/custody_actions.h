@@ -11,6 +11,7 @@ namespace lockstep {
 [[nodiscard]] AdminAction MakeCustodyAction(const ActionRequest& request, ParameterReader& reader,
                                             const ReferenceData& reference);
 
-void WriteTermsMembers(JsonWriter& json, const AssetInfo& asset, const NetworkTerms& terms);
+void WriteTermsMembers(JsonWriter& json, const AssetInfo& asset, const NetworkTerms& terms,
+                       const NetworkRules& rules);
 
 }  // namespace lockstep

@@ -25,6 +25,7 @@ inline constexpr auto kIrreversibleActs = [] {
       {Id::kReleaseWithdrawal, Guard::kHoldClaim},
       {Id::kWithdrawals, Guard::kHoldClaim, HeldBodies::kChangedClaims},
       {Id::kCreditDeposit, Guard::kHoldDeposit},
+      {Id::kReverseDeposit, Guard::kHoldDeposit},
       // Only this list shows the `settled` mark, so the end of a transfer need not wait.
       {Id::kTransfers, Guard::kHoldOpenTransfers, HeldBodies::kChanged},
       {Id::kTransfersIn, Guard::kHoldTransferResult},

@@ -35,6 +35,10 @@ AssetId AssetMovedBy(std::span<const std::byte> command, bool is_admin) {
       return AssetId(Decode<sbe::CollectFunds>(command).asset());
     case sbe::CreditDeposit::sbeTemplateId():  // from an ADMIN, it is a manual credit too
       return is_admin ? AssetId(Decode<sbe::CreditDeposit>(command).asset()) : AssetId();
+    case sbe::CreditExactDeposit::sbeTemplateId():
+      return is_admin ? AssetId(Decode<sbe::CreditExactDeposit>(command).asset()) : AssetId();
+    case sbe::ReverseDeposit::sbeTemplateId():
+      return is_admin ? AssetId(Decode<sbe::ReverseDeposit>(command).asset()) : AssetId();
     case sbe::TimelineStep::sbeTemplateId():
       return AssetId(Decode<sbe::TimelineStep>(command).asset());
     default:

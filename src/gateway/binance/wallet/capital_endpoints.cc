@@ -15,6 +15,7 @@
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/wallet/wallet_requests.h"
+#include "gateway/ledger/address_patterns.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
@@ -104,6 +105,10 @@ void CapitalEndpoints::ShowDepositAddress(const ApiCall& original, ParameterRead
   const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
   const NetworkName network = ReadNetworkOf(reader, asset);
   reader.Forbid("amount");  // only a Lightning invoice has one
+  if (state_.reference.RulesOf(asset.id, network).funds.deposit_enabled == 0) {
+    reader.Fail(
+        {.code = -4019, .message = "Deposits of this asset are suspended on this network."});
+  }
   if (!ValidateParameters(original, reader)) {
     return;
   }
@@ -150,6 +155,7 @@ void CapitalEndpoints::Withdraw(const ApiCall& call, ParameterReader& reader) {
   RequireNoHold(call, reader);
   const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
   const PaymentAddress address = ReadPaymentAddress(reader, ReadNetworkOf(reader, asset));
+  CheckPatterns(reader, state_.reference.RulesOf(asset.id, address.network).addresses, address);
   const std::int64_t amount = ReadWalletAmount(reader, asset);
   const std::string client_id(
       ReadPaymentText(reader, "withdrawOrderId", limits::kMaxClientOrderIdBytes));
@@ -206,6 +212,10 @@ void CapitalEndpoints::ChangeAllowlist(const ApiCall& call, ParameterReader& rea
     RequireNoHold(call, reader);
   }
   const PaymentAddress address = ReadPaymentAddress(reader, ReadNetwork(reader));
+  if (!is_removal) {
+    CheckWithdrawalAddress(reader, state_.reference.RulesOf({}, address.network).addresses,
+                           address);
+  }
   if (!ValidateParameters(call, reader)) {
     return;
   }

@@ -38,7 +38,11 @@ int BinanceStatusOf(const Payment& payment) {
   // By PaymentState. 1: cancelled, 2: awaiting approval, 3: rejected, 4: processing, 5: failed,
   // 6: completed.
   constexpr std::array kOfWithdrawal = {0, 2, 4, 4, 6, 1, 3, 5};
-  return payment.kind == sbe::PaymentKind::DEPOSIT ? 1 : kOfWithdrawal.at(payment.state);
+  // 0: pending, 1: success, 2: rejected.
+  const int of_deposit = payment.state == sbe::PaymentState::HELD       ? 0
+                         : payment.state == sbe::PaymentState::REVERSED ? 2
+                                                                        : 1;
+  return payment.kind == sbe::PaymentKind::DEPOSIT ? of_deposit : kOfWithdrawal.at(payment.state);
 }
 
 // "2026-10-12 11:12:02", in UTC.
@@ -162,7 +166,9 @@ void WritePayment(JsonWriter& json, const AssetInfo& asset, const Payment& payme
   json.Field("walletType", 0);
   if (payment.kind == sbe::PaymentKind::DEPOSIT) {
     json.TimeField("insertTime", payment.created_ns);
-    json.TimeField("completeTime", payment.created_ns);
+    if (payment.state == sbe::PaymentState::CONFIRMED) {
+      json.TimeField("completeTime", payment.updated_ns);
+    }
   } else {
     json.DecimalField("transactionFee", payment.fee, asset.scale);
     json.Field("applyTime", DateTimeText(payment.created_ns));

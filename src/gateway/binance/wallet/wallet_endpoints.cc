@@ -24,19 +24,45 @@
 namespace lockstep {
 namespace {
 
-std::int64_t SmallestWithdrawal(const NetworkTerms& terms) {
-  return std::max(terms.min_withdrawal, terms.withdrawal_fee + 1);
+std::int64_t SmallestWithdrawal(const NetworkTerms& terms, const NetworkRules& rules) {
+  const std::int64_t step = rules.funds.withdrawal_step;
+  return (std::max(terms.min_withdrawal, terms.withdrawal_fee + 1) + (step - 1)) / step * step;
 }
 
-void WriteCoin(JsonWriter& json, const AssetInfo& asset, const std::vector<NetworkTerms>& networks,
-               const AssetBalance& balance) {
+NetworkRules RulesOfTerms(const ReferenceData& reference, const NetworkTerms& terms) {
+  return reference.RulesOf(AssetId(terms.asset), terms.network);
+}
+
+void WriteNetworkMembers(JsonWriter& json, const AssetInfo& asset, const NetworkTerms& terms,
+                         const NetworkRules& rules) {
+  const auto& [funds, addresses] = rules;
+  const std::int64_t most = terms.daily_limit == 0 ? limits::kMaxAmount : terms.daily_limit;
+  json.Field("depositEnable", funds.deposit_enabled != 0);
+  json.Field("withdrawEnable", terms.withdraw_enabled != 0);
+  json.DecimalField("withdrawIntegerMultiple", funds.withdrawal_step, asset.scale);
+  json.DecimalField("withdrawFee", terms.withdrawal_fee, asset.scale);
+  json.DecimalField("withdrawMin", SmallestWithdrawal(terms, rules), asset.scale);
+  json.DecimalField("withdrawMax", most, asset.scale);
+  json.DecimalField("depositDust", std::max<std::int64_t>(funds.min_deposit, 1), asset.scale);
+  json.Field("addressRegex", addresses.address_pattern.view());
+  json.Field("memoRegex", addresses.memo_pattern.view());
+  json.Field("withdrawTag", addresses.memo_required != 0);
+  json.Field("sameAddress", addresses.memo_required != 0);  // Binance's older name for withdrawTag
+}
+
+void WriteCoin(JsonWriter& json, const ReferenceData& reference, const AssetInfo& asset,
+               const std::vector<NetworkTerms>& networks, const AssetBalance& balance,
+               std::int64_t withdrawing) {
   json.BeginObject();
   json.Field("coin", asset.name);
   json.Field("name", asset.name);
-  json.Field("depositAllEnable", !networks.empty());
+  json.Field("depositAllEnable", std::ranges::any_of(networks, [&](const NetworkTerms& terms) {
+               return RulesOfTerms(reference, terms).funds.deposit_enabled != 0;
+             }));
   json.Field("withdrawAllEnable", std::ranges::any_of(networks, &NetworkTerms::withdraw_enabled));
   json.DecimalField("free", balance.free, asset.scale);
   json.DecimalField("locked", balance.locked, asset.scale);
+  json.DecimalField("withdrawing", withdrawing, asset.scale);
   json.Field("isLegalMoney", IsFiat(asset));
   json.Field("trading", true);
   json.ObjectsField("networkList", networks, [&](const NetworkTerms& terms) {
@@ -44,28 +70,27 @@ void WriteCoin(JsonWriter& json, const AssetInfo& asset, const std::vector<Netwo
     json.Field("name", terms.network.view());
     json.Field("coin", asset.name);
     json.Field("isDefault", &terms == &networks.front());
-    json.Field("depositEnable", true);
-    json.Field("withdrawEnable", terms.withdraw_enabled != 0);
-    json.DecimalField("withdrawIntegerMultiple", 1, asset.scale);
-    json.DecimalField("withdrawFee", terms.withdrawal_fee, asset.scale);
-    json.DecimalField("withdrawMin", SmallestWithdrawal(terms), asset.scale);
-    json.DecimalField("withdrawMax",
-                      terms.daily_limit == 0 ? limits::kMaxAmount : terms.daily_limit, asset.scale);
+    WriteNetworkMembers(json, asset, terms, RulesOfTerms(reference, terms));
   });
   json.EndObject();
 }
 
 void WriteCoins(JsonWriter& json, const ReferenceData& reference,
-                const std::vector<AssetBalance>& balances) {
+                const std::vector<AssetBalance>& balances,
+                const std::vector<CustodyRows::Balance>& on_their_way) {
   std::map<AssetId, std::vector<NetworkTerms>> offered;
   for (const NetworkTerms& terms : reference.custody_terms()) {
     offered[AssetId(terms.asset)].push_back(reference.WithAssetLimits(terms));
   }
+  std::map<AssetId, std::int64_t> withdrawing;
+  for (const CustodyRows::Balance& row : on_their_way) {
+    withdrawing[row.asset] = row.amounts.withdrawing;
+  }
   json.List(reference.assets(), [&](const auto& coin) {
     const auto balance = std::ranges::lower_bound(balances, coin.first, {}, &AssetBalance::asset);
-    WriteCoin(
-        json, coin.second, offered[coin.first],
-        balance == balances.end() || balance->asset != coin.first ? AssetBalance() : *balance);
+    WriteCoin(json, reference, coin.second, offered[coin.first],
+              balance == balances.end() || balance->asset != coin.first ? AssetBalance() : *balance,
+              withdrawing[coin.first]);
   });
 }
 
@@ -187,10 +212,11 @@ void WalletEndpoints::AssetDetail(const ApiCall& call, ParameterReader& reader) 
       const NetworkTerms* const offered = state_.reference.FindTerms(id, {});
       const NetworkTerms terms =
           offered != nullptr ? *offered : NetworkTerms{.withdraw_enabled = 0};
-      json.DecimalField("minWithdrawAmount", SmallestWithdrawal(terms), asset.scale);
+      const NetworkRules rules = RulesOfTerms(state_.reference, terms);
+      json.DecimalField("minWithdrawAmount", SmallestWithdrawal(terms, rules), asset.scale);
       json.RawField("withdrawFee", DecimalText(terms.withdrawal_fee, asset.scale));
       json.Field("withdrawStatus", terms.withdraw_enabled != 0);
-      json.Field("depositStatus", offered != nullptr);
+      json.Field("depositStatus", offered != nullptr && rules.funds.deposit_enabled != 0);
       json.Field("depositTip",
                  offered != nullptr ? "" : "The operator books deposits and withdrawals.");
       json.EndObject();
@@ -202,12 +228,18 @@ void WalletEndpoints::Coins(const ApiCall& call, ParameterReader& /*reader*/) {
   if (state_.reference.custody_terms().empty()) {
     return call.reply->Send({.body = "[]"});
   }
-  const bool is_sent = queries_.QueryBalances(
-      call.identity.account, call.received_ns, [this, call](const QueryResponse& response) {
-        call.SendJson(
-            [&](JsonWriter& json) { WriteCoins(json, state_.reference, response.balances); });
-      });
-  if (!is_sent) {
+  const auto query_balances = [this, call](const QueryResponse& withdrawing) {
+    const auto respond = [this, call,
+                          rows = withdrawing.custody.balances](const QueryResponse& response) {
+      call.SendJson(
+          [&](JsonWriter& json) { WriteCoins(json, state_.reference, response.balances, rows); });
+    };
+    if (!queries_.QueryBalances(call.identity.account, call.received_ns, respond)) {
+      call.Reject(MakeError(ErrorKind::kBusy));
+    }
+  };
+  if (!queries_.QueryCustody(QueryKind::kWithdrawing, call.identity.account, 0, call.received_ns,
+                             query_balances)) {
     call.Reject(MakeError(ErrorKind::kBusy));
   }
 }

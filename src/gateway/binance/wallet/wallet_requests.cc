@@ -15,6 +15,7 @@
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/endpoint_group.h"
 #include "gateway/binance/common/history_range.h"
+#include "gateway/ledger/address_patterns.h"
 #include "history/api/books.h"
 #include "history/api/history.h"
 #include "lockstep_sbe/PaymentKind.h"
@@ -39,6 +40,10 @@ constexpr auto kWalletErrors = std::to_array<WalletError>({
     {sbe::RejectReason::ACCOUNT_DISABLED, -4015, "This action is disabled on this account."},
     {sbe::RejectReason::BELOW_MIN_WITHDRAWAL, -4022,
      "The amount must reach the minimum and exceed the fee."},
+    {sbe::RejectReason::WITHDRAWAL_STEP, -4021,
+     "The amount must be a multiple of the network's withdrawIntegerMultiple."},
+    {sbe::RejectReason::HAS_SHORTFALL, -4025,
+     "A deposit was reversed after you had spent it. Deposit that amount again to withdraw."},
     {sbe::RejectReason::DAILY_LIMIT_REACHED, -4023,
      "The withdrawal exceeds today's limit on the amount or the number."},
     {sbe::RejectReason::INSUFFICIENT_BALANCE, -4026, "You have insufficient balance."},
@@ -64,6 +69,9 @@ constexpr auto kFiatCodes = std::to_array<std::string_view>(
 }  // namespace
 
 ApiError MakeWalletError(sbe::RejectReason::Value reason) {
+  if (reason == sbe::RejectReason::MEMO_REQUIRED) {
+    return MissingMemoError();
+  }
   const auto* const known = std::ranges::find(kWalletErrors, reason, &WalletError::reason);
   return known == kWalletErrors.end()
              ? MakeError(reason, RejectedAction::kPlace)
