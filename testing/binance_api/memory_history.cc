@@ -2,15 +2,29 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <iterator>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
+#include "base/strong_id.h"
 #include "gateway/api/command_outcome.h"
+#include "history/api/books.h"
 #include "history/api/change_position.h"
+#include "history/api/history.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Trade.h"
 #include "lockstep_sbe/TransferReport.h"
+#include "protocol/candle.h"
+#include "protocol/custody.h"
 #include "protocol/entry.h"
 #include "testing/support/aggregate_trades.h"
 

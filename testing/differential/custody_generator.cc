@@ -58,7 +58,7 @@ Step CustodyGenerator::Next(const model::ModelEngine& model) {
   if (random_.Chance(8)) {
     const std::string query = LineOf({"query",
                                       {"account", random_.Chance(5) ? RandomAccount() : 0},
-                                      {"kind", random_.Between(11, 14)},
+                                      {"kind", random_.Pick<int>({11, 12, 13, 14, 19, 20})},
                                       {"order", RandomAccount()},
                                       {"after", random_.Between(0, 2)},
                                       {"rows", random_.Between(0, 3)}});
@@ -81,6 +81,9 @@ std::string CustodyGenerator::AnyCommand(const model::ModelEngine& model) {
   const std::int64_t account = RandomAccount();
   if (choice < 1) {
     return LineOf({"activate_rules", {"rules", random_.Chance(95) ? 8 : 9}, {"known_by_all", 9}});
+  }
+  if (random_.Chance(12)) {
+    return RandomNetworkCommand(model.custody());
   }
   if (choice < 5) {
     return RandomTerms();
@@ -146,6 +149,55 @@ std::string CustodyGenerator::RandomTerms() {
                  {"withdraw_enabled", random_.Chance(80) ? 1 : random_.Between(0, 2)}});
 }
 
+std::string CustodyGenerator::RandomNetworkCommand(const model::CustodyState& custody) {
+  const std::int64_t choice = random_.Between(0, 99);
+  if (choice < 15) {
+    return LineOf({"set_network_rules",
+                   {"asset", RandomAsset()},
+                   {"network", RandomNetwork()},
+                   {"min_deposit", random_.Chance(50) ? 0 : RandomAmount()},
+                   {"withdrawal_step", random_.Pick<int>({0, 1, 1, 1, 1, 1, 2})},
+                   {"deposit_enabled", random_.Chance(60) ? 1 : random_.Between(0, 2)},
+                   {"memo_required", random_.Chance(90) ? 0 : random_.Between(1, 2)},
+                   {"address_pattern", RandomText(2, 200)},
+                   {"memo_pattern", RandomText(2, 96)}});
+  }
+  if (choice < 30) {
+    return LineOf({"change_deposit_address",
+                   {"target", random_.Chance(70) ? RandomAccount() : 0},
+                   RandomAddress(20)});
+  }
+  if (choice < 60 || custody.payments.empty()) {
+    return LineOf({"credit_exact_deposit",
+                   {"target", random_.Chance(50) ? RandomAccount() : 0},
+                   {"asset", RandomAsset()},
+                   {"amount", random_.Chance(20) ? 0 : RandomAmount()},
+                   {"dust", random_.Chance(90) ? random_.Between(0, kDustPerUnit - 1)
+                                               : random_.Pick<std::int64_t>({-1, 0, kDustPerUnit})},
+                   RandomAddress(20),
+                   {"external_id", RandomText(2'000, 100)},
+                   RandomStamp()});
+  }
+  const Payment& payment = !custody.held.empty() && random_.Chance(30)
+                               ? custody.payments[random_.Pick(custody.held) - 1]
+                               : random_.Pick(custody.payments);
+  const LineItem id("external_id", std::string(payment.external_id.view()));
+  if (choice < 70) {
+    return LineOf({"approve_deposit", id});
+  }
+  const auto dust = custody.dust_of.find(payment.id);
+  return LineOf({"reverse_deposit",
+                 {"target", random_.Chance(80) ? static_cast<std::int64_t>(payment.account) : 0},
+                 {"asset", payment.asset},
+                 {"amount", random_.Chance(95) ? payment.amount : RandomAmount()},
+                 {"dust", dust != custody.dust_of.end() && random_.Chance(95) ? dust->second : 0},
+                 {"network", std::string(payment.address.network.view())},
+                 {"address", std::string(payment.address.address.view())},
+                 {"tag", std::string(payment.address.tag.view())},
+                 id,
+                 RandomStamp()});
+}
+
 std::string CustodyGenerator::RandomAdvance(const model::CustodyState& custody) {
   using State = sbe::PaymentState;
   std::int64_t id = random_.Between(0, std::ssize(custody.payments) + 1);
@@ -201,6 +253,12 @@ std::string CustodyGenerator::RandomStamp() {
 }
 
 std::string CustodyGenerator::RandomAddress(std::int64_t choices) {
+  // Each of these hexadecimal addresses has four spellings.
+  if (random_.Chance(25)) {
+    const auto prefix = random_.Pick<std::string>({"0xab", "0xAb", "0xaB", "0xAB"});
+    const auto digit = static_cast<char>('0' + random_.Between(0, choices / 4));
+    return "network=N address=" + prefix + std::string(38, digit);
+  }
   return LineOf({{"network", RandomNetwork()},
                  {"address", RandomText(choices, 128)},
                  {"tag", random_.Chance(5) ? RandomText(1, 48) : ""}});

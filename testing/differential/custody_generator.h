@@ -30,6 +30,7 @@ class CustodyGenerator {
   // These return a message, or some of its fields, in text form.
   std::string AnyCommand(const model::ModelEngine& model);
   std::string RandomTerms();
+  std::string RandomNetworkCommand(const model::CustodyState& custody);
   std::string RandomAdvance(const model::CustodyState& custody);
   std::string RandomCollection();
   std::string RandomOpening();

@@ -55,7 +55,7 @@ std::unique_ptr<Machine> MakePostingMachine(EngineLimits limits) {
   return std::make_unique<PostingMachine>(limits);
 }
 
-// By reject reason, by state of a withdrawal, and by collected book.
+// By reject reason, by kind and state of a payment, and by collected book.
 using CustodyCounts = std::map<std::string, std::uint64_t>;
 
 void CountCustody(const std::vector<Message>& events, CustodyCounts& counts) {
@@ -69,9 +69,8 @@ void CountCustody(const std::vector<Message>& events, CustodyCounts& counts) {
       }
     } else if (kind == sbe::PaymentReport::sbeTemplateId()) {
       if (const auto report = Decode<sbe::PaymentReport>(event); report.isRepeat() == 0) {
-        ++counts[report.kind() == sbe::PaymentKind::WITHDRAWAL
-                     ? sbe::PaymentState::c_str(report.state())
-                     : sbe::PaymentKind::c_str(report.kind())];
+        ++counts[std::string(sbe::PaymentKind::c_str(report.kind())) + "_" +
+                 sbe::PaymentState::c_str(report.state())];
       }
     } else if (kind == sbe::HouseFunds::sbeTemplateId() &&
                previous == sbe::BalanceUpdate::sbeTemplateId()) {
@@ -110,8 +109,14 @@ TEST(CustodyDifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   }
   std::cout << '\n';
   std::vector<std::string> outcomes = {
-      "DEPOSIT",  "INTERNAL", "HELD",      "APPROVED",     "CLAIMED",   "CONFIRMED",    "CANCELED",
-      "REJECTED", "RELEASED", "SPOT_FEES", "FUTURES_FEES", "INSURANCE", "EXCHANGE_FULL"};
+      "DEPOSIT_HELD",  "DEPOSIT_CONFIRMED", "DEPOSIT_REVERSED", "INTERNAL_CONFIRMED",
+      "SPOT_FEES",     "FUTURES_FEES",      "INSURANCE",        "EXCHANGE_FULL",
+      "ADDRESS_TAKEN", "MEMO_REQUIRED",     "WITHDRAWAL_STEP",  "UNKNOWN_DEPOSIT",
+      "HAS_SHORTFALL"};
+  for (const char* state :
+       {"HELD", "APPROVED", "CLAIMED", "CONFIRMED", "CANCELED", "REJECTED", "RELEASED"}) {
+    outcomes.push_back(std::string("WITHDRAWAL_") + state);
+  }
   for (std::uint16_t reason = sbe::RejectReason::UNKNOWN_NETWORK;
        reason <= sbe::RejectReason::NEEDS_OTHER_APPROVER; ++reason) {
     outcomes.emplace_back(sbe::RejectReason::c_str(sbe::RejectReason::get(reason)));

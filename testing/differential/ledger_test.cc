@@ -261,7 +261,7 @@ TEST(LedgerDifferentialTest, FuturesRowsGiveTheEnginesBalances) {
 
 TEST(LedgerDifferentialTest, PaymentRowsGiveTheEnginesBalances) {
   RunLedgerSeeds<PaymentFlow>({"DEPOSIT", "WITHDRAWAL", "WITHDRAWAL_FEE", "WITHDRAWAL_REFUND",
-                               "SUB_ACCOUNT_TRANSFER", "COLLECTION"});
+                               "SUB_ACCOUNT_TRANSFER", "COLLECTION", "DEPOSIT_REVERSAL"});
 }
 
 }  // namespace

@@ -382,6 +382,12 @@ Reason Contracts::TransferWallet(Holder holder, std::int64_t amount) {
   return NONE;
 }
 
+void Contracts::TakeFromWallet(Holder holder, std::int64_t amount) {
+  if (TransferWallet(holder, -amount) == NONE) {
+    Report({holder, 0, false}, {.what = sbe::HoldingChange::WALLET, .amount = -amount});
+  }
+}
+
 Reason Contracts::PayFund(const PositionKey& key, Wide amount) {
   if (amount < 0) {
     return INVALID_AMOUNT;

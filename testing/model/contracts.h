@@ -29,6 +29,9 @@ class Contracts {
   void BeginSafeguards();
   void ReplaceLegacyFees();
   void AfterStatus(const Symbol& symbol);
+  // For the reversal of a deposit.
+  [[nodiscard]] Wide Withdrawable(Holder holder) const { return ledger_.Withdrawable(holder); }
+  void TakeFromWallet(Holder holder, std::int64_t amount);
 
   // ---- contract_orders.cc ----
   void NewOrder(Symbol& symbol, const OrderRequest& request);

@@ -2,6 +2,8 @@
 #include "testing/model/custody.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -30,7 +32,16 @@ Reason Custody::Execute(Command command) {
     case sbe::ListWithdrawalAddress::SBE_TEMPLATE_ID:
       return ListAddress(command);
     case sbe::CreditDeposit::SBE_TEMPLATE_ID:
+    case sbe::CreditExactDeposit::SBE_TEMPLATE_ID:
       return Credit(command);
+    case sbe::ApproveDeposit::SBE_TEMPLATE_ID:
+      return ApproveDeposit(command);
+    case sbe::ReverseDeposit::SBE_TEMPLATE_ID:
+      return Reverse(command);
+    case sbe::SetNetworkRules::SBE_TEMPLATE_ID:
+      return SetRules(command);
+    case sbe::ChangeDepositAddress::SBE_TEMPLATE_ID:
+      return ChangeAddress(command);
     case sbe::RequestWithdrawal::SBE_TEMPLATE_ID:
       return Request(command);
     case sbe::AdvanceWithdrawal::SBE_TEMPLATE_ID:
@@ -108,7 +119,8 @@ Custody::Rows Custody::CountRows() const {
 
 std::size_t Custody::NeededAccounts() const {
   const Rows rows = CountRows();
-  return std::max({state_.terms.size(), state_.open.size(), (state_.addresses.size() + 3) / 4,
+  return std::max({state_.terms.size(), state_.open.size(), state_.rules.size(), state_.held.size(),
+                   state_.shortfalls.size(), (state_.addresses.size() + 3) / 4,
                    (rows.listed + 3) / 4, (rows.totals + 7) / 8, (rows.receipts + 63) / 64});
 }
 
@@ -127,7 +139,7 @@ bool Custody::HasNetwork(const NetworkName& network) const {
 
 void Custody::ReportTerms(const NetworkTerms& terms, bool image) {
   const auto unused = std::ranges::count_if(state_.addresses, [&](const auto& supplied) {
-    return supplied.account == 0 && supplied.address.network == terms.network;
+    return supplied.is_in_pool && supplied.address.network == terms.network;
   });
   engine_.events_.CustodyTerms(terms, static_cast<std::uint64_t>(unused), image);
 }
@@ -163,9 +175,52 @@ Reason Custody::SetTerms(Command command) {
 CustodyState::Supplied* Custody::FindSupplied(std::uint64_t account,
                                               const NetworkName& network) const {
   const auto found = std::ranges::find_if(state_.addresses, [&](const auto& supplied) {
-    return supplied.account == account && supplied.address.network == network;
+    return (account == 0 ? supplied.is_in_pool
+                         : supplied.is_shown && supplied.account == account) &&
+           supplied.address.network == network;
   });
   return found == state_.addresses.end() ? nullptr : &*found;
+}
+
+bool Custody::IsSameAddress(const PaymentAddress& a, const PaymentAddress& b) const {
+  return a == b || (engine_.rules_ >= 9 && CanonicalAddress(a) == CanonicalAddress(b));
+}
+
+CustodyState::Supplied* Custody::FindAddress(const PaymentAddress& address) const {
+  const auto found = std::ranges::find_if(state_.addresses, [&](const auto& supplied) {
+    return !supplied.is_duplicate && IsSameAddress(supplied.address, address);
+  });
+  return found == state_.addresses.end() ? nullptr : &*found;
+}
+
+std::uint64_t Custody::OwnerOf(const PaymentAddress& address) const {
+  const CustodyState::Supplied* known = FindAddress(address);
+  return known == nullptr || known->is_contested ? 0 : known->account;
+}
+
+CustodyState::Supplied& Custody::TakeFromPool(CustodyState::Supplied& supplied) {
+  if (!supplied.is_in_pool) {
+    return supplied;
+  }
+  CustodyState::Supplied& oldest = *FindSupplied(0, supplied.address.network);
+  std::swap(oldest, supplied);
+  oldest.is_in_pool = false;
+  return oldest;
+}
+
+void Custody::MergeSpellings() {
+  for (CustodyState::Supplied& later : state_.addresses) {
+    CustodyState::Supplied& first = *FindAddress(later.address);
+    if (&first == &later) {
+      continue;
+    }
+    later.is_duplicate = true;
+    if (later.account != 0) {
+      first.is_contested = true;
+      first.is_shown = later.is_shown = false;
+    }
+    TakeFromPool(later);
+  }
 }
 
 Reason Custody::AddAddress(Command command) {
@@ -178,14 +233,53 @@ Reason Custody::AddAddress(Command command) {
   if (!HasNetwork(address.network)) {
     return UNKNOWN_NETWORK;
   }
-  auto known = std::ranges::find(state_.addresses, address, &CustodyState::Supplied::address);
-  if (known == state_.addresses.end()) {
+  if (FindAddress(address) == nullptr) {
     if (state_.addresses.size() >= 4 * PoolOfAccounts()) {
       return EXCHANGE_FULL;
     }
-    known = state_.addresses.insert(known, CustodyState::Supplied{address});
+    state_.addresses.push_back({address});
   }
-  engine_.events_.AddressReport(known->account, address, 0);
+  engine_.events_.AddressReport(OwnerOf(address), address, 0);
+  return NONE;
+}
+
+Reason Custody::ChangeAddress(Command command) {
+  auto codec = Decode<sbe::ChangeDepositAddress>(command);
+  const RawAddress raw = AddressIn(codec);
+  const PaymentAddress address = raw.Stored();
+  const std::uint64_t account = codec.targetAccount();
+  if (account != 0 && CheckTarget(account) != NONE) {
+    return CheckTarget(account);
+  }
+  if (!raw.IsValid() || raw.address.empty()) {
+    return INVALID_ADDRESS;
+  }
+  if (!HasNetwork(address.network)) {
+    return UNKNOWN_NETWORK;
+  }
+  CustodyState::Supplied* known = FindAddress(address);
+  if (known == nullptr && account == 0) {
+    return UNKNOWN_ADDRESS;
+  }
+  if (known == nullptr && state_.addresses.size() >= 4 * PoolOfAccounts()) {
+    return EXCHANGE_FULL;
+  }
+  known =
+      known != nullptr ? known : &state_.addresses.emplace_back(CustodyState::Supplied{address});
+  if (account == 0) {
+    TakeFromPool(*known).is_shown = false;
+  } else if (known->account == 0) {
+    if (CustodyState::Supplied* replaced = FindSupplied(account, address.network)) {
+      replaced->is_shown = false;
+    }
+    EnsureRow(account);
+    known = &TakeFromPool(*known);
+    known->account = account;
+    known->is_shown = true;
+  } else if (OwnerOf(address) != account) {
+    return ADDRESS_TAKEN;
+  }
+  engine_.events_.AddressReport(OwnerOf(address), address, 0);
   return NONE;
 }
 
@@ -206,6 +300,8 @@ Reason Custody::AssignAddress(Command command) {
   EnsureRow(account);
   engine_.LearnOwner(account, supplied->account == 0 ? engine_.context_.main_account : 0);
   supplied->account = account;
+  supplied->is_in_pool = false;
+  supplied->is_shown = true;
   engine_.events_.AddressReport(account, supplied->address, 0);
   return NONE;
 }
@@ -225,13 +321,15 @@ Reason Custody::ListAddress(Command command) {
     return UNKNOWN_NETWORK;
   }
   CustodyState::Allowlist& allowlist = state_.allowlists[account];
-  auto* place = std::ranges::find_if(
-      allowlist, [&](const auto& listed) { return listed && listed->address == address; });
+  const auto is_named = [&](const auto& listed) {
+    return listed && IsSameAddress(listed->address, address);
+  };
+  auto* place = std::ranges::find_if(allowlist, is_named);
   if (codec.isRemoval() != 0) {
     if (place == allowlist.end()) {
       return UNKNOWN_ADDRESS;
     }
-    place->reset();
+    std::ranges::replace_if(allowlist, is_named, std::nullopt);
   } else if (place == allowlist.end()) {
     if (account == engine_.context_.account && IsDisabled(account)) {
       return ACCOUNT_DISABLED;
@@ -256,7 +354,10 @@ std::uint32_t Custody::QueryTerms(bool image) {
   for (const NetworkTerms& terms : state_.terms) {
     ReportTerms(terms, image);
   }
-  return static_cast<std::uint32_t>(state_.terms.size());
+  for (const NetworkRules& rules : state_.rules) {
+    engine_.events_.NetworkRules(rules, 0, image);
+  }
+  return static_cast<std::uint32_t>(state_.terms.size() + state_.rules.size());
 }
 
 std::uint32_t Custody::QueryAddresses(std::uint64_t account) {
@@ -288,6 +389,46 @@ std::uint32_t Custody::QueryWithdrawals(std::uint64_t skip, std::uint32_t max_ro
     Payment row = state_.payments[state_.open[at] - 1];
     row.is_repeat = 1;
     engine_.events_.PaymentReport(row);
+  }
+  return rows;
+}
+
+std::uint32_t Custody::QueryWithdrawing(std::uint64_t account) {
+  std::map<std::uint32_t, std::int64_t> sums;
+  for (const std::uint64_t id : state_.open) {
+    if (const Payment& open = state_.payments[id - 1]; open.account == account) {
+      sums[open.asset] += open.amount + open.fee;
+    }
+  }
+  for (const auto& [asset, sum] : sums) {
+    engine_.events_.CustodyBalance(account, asset, {.withdrawing = sum});
+  }
+  return static_cast<std::uint32_t>(sums.size());
+}
+
+std::uint32_t Custody::QueryUncredited(std::uint64_t skip, std::uint32_t max_rows, bool& more) {
+  std::uint64_t seen = 0;
+  std::uint32_t rows = 0;
+  const auto is_on_page = [&] {
+    const bool is_wanted = seen++ >= skip;
+    more = more || (is_wanted && rows == max_rows);
+    rows += is_wanted && !more ? 1 : 0;
+    return is_wanted && !more;
+  };
+  for (const CustodyState::Dust& dust : state_.dust) {
+    if (is_on_page()) {
+      engine_.events_.CustodyBalance(0, dust.asset, TotalsOf(dust.asset));
+    }
+  }
+  for (const CustodyState::Shortfall& owed : state_.shortfalls) {
+    if (is_on_page()) {
+      engine_.events_.CustodyBalance(owed.account, owed.asset, {.shortfall = owed.amount});
+    }
+  }
+  for (const std::uint64_t id : state_.held) {
+    if (is_on_page()) {
+      RespondToRepeat(state_.payments[id - 1]);
+    }
   }
   return rows;
 }

@@ -1,8 +1,8 @@
 // The model's custody commands and queries: docs/matching.md §20.
 //
-// Where to look: terms, addresses and queries: custody.cc. Deposits, withdrawals and internal
-// transfers: custody_payments.cc. Collections and ClosePositions: custody_house.cc.
-// Opening balances: custody_opening.cc.
+// Where to look: terms, addresses and queries: custody.cc. Deposits: custody_deposits.cc.
+// Withdrawals and internal transfers: custody_payments.cc. Collections and ClosePositions:
+// custody_house.cc. Opening balances: custody_opening.cc.
 // Lifetime: the model creates a temporary instance for each call.
 #pragma once
 
@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "lockstep_sbe/LedgerBook.h"
 #include "protocol/custody.h"
@@ -26,6 +27,8 @@ class Custody {
   [[nodiscard]] Reason AdmitOperator(std::span<const std::byte> command, int data_fields,
                                      std::uint32_t asset, std::int64_t amount);
   void Dispatch(std::span<const std::byte> command);
+  // Called when rules 9 are activated.
+  void MergeSpellings();
   // The smallest pool of accounts that has room for the custody tables.
   [[nodiscard]] std::size_t NeededAccounts() const;
 
@@ -34,6 +37,8 @@ class Custody {
   std::uint32_t QueryAddresses(std::uint64_t account);
   std::uint32_t QueryWithdrawals(std::uint64_t skip, std::uint32_t max_rows, bool& more);
   std::uint32_t QueryFunds();
+  std::uint32_t QueryUncredited(std::uint64_t skip, std::uint32_t max_rows, bool& more);
+  std::uint32_t QueryWithdrawing(std::uint64_t account);
 
  private:
   using Command = std::span<const std::byte>;
@@ -79,9 +84,37 @@ class Custody {
   [[nodiscard]] Reason AddAddress(Command command);
   [[nodiscard]] Reason AssignAddress(Command command);
   [[nodiscard]] Reason ListAddress(Command command);
+  [[nodiscard]] Reason ChangeAddress(Command command);
+  [[nodiscard]] bool IsSameAddress(const PaymentAddress& a, const PaymentAddress& b) const;
+  // Returns null for an unknown address.
+  [[nodiscard]] CustodyState::Supplied* FindAddress(const PaymentAddress& address) const;
+  [[nodiscard]] std::uint64_t OwnerOf(const PaymentAddress& address) const;
+  // Returns the address in its new place.
+  CustodyState::Supplied& TakeFromPool(CustodyState::Supplied& supplied);
+
+  [[nodiscard]] NetworkRules RulesOf(std::uint32_t asset, const NetworkName& network) const;
+  [[nodiscard]] Reason SetRules(Command command);
+  // The checks that a deposit and its reversal share.
+  template <class Codec>
+  [[nodiscard]] Reason ReadDeposit(Codec codec, Payment& deposit) const;
+  [[nodiscard]] Payment* FindDeposit(std::string_view external_id) const;
+  [[nodiscard]] Reason Credit(Command command);
+  [[nodiscard]] Reason Receive(Command command, Payment deposit, std::int64_t dust,
+                               std::int64_t arrived_s);
+  [[nodiscard]] Reason ApproveDeposit(Command command);
+  [[nodiscard]] Reason Reverse(Command command);
+  [[nodiscard]] bool FitsLedger(const Payment& deposit) const;
+  [[nodiscard]] CustodyBalance TotalsOf(std::uint32_t asset) const;
+  [[nodiscard]] std::int64_t ShortfallOf(const Payment& deposit) const;
+  void AddDust(std::uint32_t asset, std::int64_t dust);
+  // Gives a deposit its final state, and lets its receipt expire.
+  void Settle(Payment& deposit, std::uint8_t state);
+  void TakeBack(const Payment& deposit, std::int64_t more);
+  void Seize(const Payment& deposit, std::int64_t more);
 
   void ExpireReceipts();
-  [[nodiscard]] Reason Credit(Command command);
+  [[nodiscard]] bool HaveSameContent(const Payment& a, const Payment& b) const;
+  [[nodiscard]] Reason CheckPayable(const Payment& withdrawal) const;
   [[nodiscard]] Reason Request(Command command);
   // Checks a new withdrawal against its terms, and holds its amount.
   [[nodiscard]] Reason Hold(Payment withdrawal, const NetworkTerms& terms);

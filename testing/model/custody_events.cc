@@ -1,8 +1,10 @@
 // The events of docs/matching.md §20.
 #include "base/limits.h"
 #include "lockstep_sbe/AddressReport.h"
+#include "lockstep_sbe/CustodyBalance.h"
 #include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/HouseFunds.h"
+#include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PositionsClosed.h"
@@ -17,6 +19,25 @@ void EventWriter::CustodyTerms(const NetworkTerms& terms, std::uint64_t unused, 
   Reply(event, {});
   PutNetworkTerms(event, terms);
   event.unusedAddresses(unused);
+  Add(bytes, event);
+}
+
+void EventWriter::NetworkRules(const lockstep::NetworkRules& rules, std::uint64_t due, bool image) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::NetworkRules>(bytes, sizeof(bytes));
+  Header(event, {context_.account}, image);
+  Reply(event, {});
+  PutNetworkRules(event.dueDeposits(due), rules);
+  Add(bytes, event);
+}
+
+void EventWriter::CustodyBalance(std::uint64_t account, std::uint32_t asset,
+                                 const lockstep::CustodyBalance& balance) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::CustodyBalance>(bytes, sizeof(bytes));
+  Header(event, {account});
+  Reply(event, {});
+  PutCustodyBalance(event, asset, balance);
   Add(bytes, event);
 }
 

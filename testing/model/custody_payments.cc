@@ -1,4 +1,4 @@
-// docs/matching.md §20: deposits, withdrawals and internal transfers.
+// docs/matching.md §20: withdrawals and internal transfers.
 #include <algorithm>
 #include <string>
 
@@ -17,12 +17,12 @@ namespace {
 
 std::int64_t GrossOf(const Payment& payment) { return payment.amount + payment.fee; }
 
-bool HaveSameContent(const Payment& a, const Payment& b) {
-  return a.account == b.account && a.asset == b.asset && a.address == b.address &&
-         GrossOf(a) == GrossOf(b);
-}
-
 }  // namespace
+
+bool Custody::HaveSameContent(const Payment& a, const Payment& b) const {
+  return a.account == b.account && a.asset == b.asset && IsSameAddress(a.address, b.address) &&
+         a.fee + Wide{a.amount} == b.fee + Wide{b.amount};
+}
 
 const Payment& Custody::Record(Payment payment) {
   payment.id = state_.payments.size() + 1;
@@ -42,6 +42,8 @@ Reason Custody::RespondToRepeat(Payment payment) {
     const bool is_deposit = payment.kind == PaymentKind::DEPOSIT;
     payment = {.id = payment.id,
                .account = is_deposit ? payment.account : engine_.context_.account,
+               .counterparty = static_cast<std::uint64_t>(
+                   payment.state == PaymentState::REVERSED ? ShortfallOf(payment) : 0),
                .kind = payment.kind,
                .state = payment.state};
   }
@@ -79,73 +81,6 @@ void Custody::ExpireReceipts() {
     take_from(state_.expiring_deposits);
   }
   take_from(state_.expiring_withdrawals);
-}
-
-Reason Custody::Credit(Command command) {
-  ExpireReceipts();
-  auto codec = Decode<sbe::CreditDeposit>(command);
-  const std::int64_t arrived_s = engine_.rules_ >= 9 ? codec.reserved() : 0;
-  const std::int64_t now_s = engine_.now_ns_ / kNsPerSecond;
-  const RawAddress raw = AddressIn(codec);
-  const std::string external_id = codec.getExternalIdAsString();
-  Payment deposit{.account = codec.targetAccount(),
-                  .amount = codec.amount(),
-                  .asset = codec.asset(),
-                  .kind = PaymentKind::DEPOSIT,
-                  .state = PaymentState::CONFIRMED,
-                  .address = raw.Stored(),
-                  .external_id = {external_id}};
-  if (!raw.IsValid()) {
-    return INVALID_ADDRESS;
-  }
-  if (external_id.empty() || !IsText(external_id, 100) || arrived_s > now_s + 86'400) {
-    return INVALID_DEFINITION;
-  }
-  if (FindTerms(deposit.asset, deposit.address.network) == nullptr) {
-    return UNKNOWN_NETWORK;
-  }
-  for (const auto& supplied : state_.addresses) {
-    if (deposit.account == 0 && supplied.address == deposit.address) {
-      deposit.account = supplied.account;
-    }
-  }
-  for (const Payment& known : state_.payments) {
-    if (known.kind == PaymentKind::DEPOSIT && known.external_id == deposit.external_id &&
-        state_.KnowsIdOf(known)) {
-      return HaveSameContent(known, deposit) ? RespondToRepeat(known) : PAYMENT_ID_REUSED;
-    }
-  }
-  if (state_.horizon_s != 0 && arrived_s <= state_.horizon_s) {
-    return NUMBER_FORGOTTEN;
-  }
-  if (deposit.account == 0) {
-    return UNKNOWN_ADDRESS;
-  }
-  if (const Reason reason = CheckTarget(deposit.account); reason != NONE) {
-    return reason;
-  }
-  Wide& total = engine_.assets_.at(deposit.asset).deposits_less_withdrawals;
-  if (deposit.amount <= 0 || total + deposit.amount > limits::kMaxAmount) {
-    return INVALID_AMOUNT;
-  }
-  const auto reserved = engine_.rules_ >= 9 && arrived_s == 0 ? PoolOfAccounts() / 8 : 0;
-  if (CountRows().receipts >= 64 * (PoolOfAccounts() - reserved)) {
-    return EXCHANGE_FULL;
-  }
-  if (const Reason reason = AdmitOperator(command, 3, deposit.asset, deposit.amount);
-      reason != NONE) {
-    return reason;
-  }
-  deposit.owner = deposit.account;
-  deposit = Record(deposit);
-  if (engine_.rules_ >= 9) {
-    (arrived_s == 0 ? state_.last_undated_ns : state_.last_dated_ns) = engine_.now_ns_;
-    state_.expiring_deposits.push_back({deposit.id, now_s, now_s + 86'400});
-  }
-  total += deposit.amount;
-  EnsureRow(deposit.account);
-  engine_.ApplyTransfer(deposit.account, deposit.asset, deposit.amount, deposit.id);
-  return Respond(deposit);
 }
 
 Reason Custody::Request(Command command) {
@@ -191,6 +126,24 @@ Reason Custody::Request(Command command) {
   return Hold(withdrawal, *terms);
 }
 
+Reason Custody::CheckPayable(const Payment& withdrawal) const {
+  const auto customer = [&](std::uint64_t id) {
+    return engine_.owners_.contains(id) ? engine_.owners_.at(id) : id;
+  };
+  for (const CustodyState::Shortfall& owed : state_.shortfalls) {
+    if (engine_.accounts_.contains(withdrawal.account) &&
+        customer(owed.account) == customer(withdrawal.account)) {
+      return HAS_SHORTFALL;
+    }
+  }
+  const NetworkRules rules = RulesOf(withdrawal.asset, withdrawal.address.network);
+  if (withdrawal.amount % rules.funds.withdrawal_step != 0) {
+    return WITHDRAWAL_STEP;
+  }
+  return rules.addresses.memo_required == 1 && withdrawal.address.tag.size() == 0 ? MEMO_REQUIRED
+                                                                                  : NONE;
+}
+
 Reason Custody::Hold(Payment withdrawal, const NetworkTerms& terms) {
   const std::int64_t gross = GrossOf(withdrawal);
   if (terms.withdraw_enabled == 0) {
@@ -199,9 +152,13 @@ Reason Custody::Hold(Payment withdrawal, const NetworkTerms& terms) {
   if (gross < terms.min_withdrawal || gross <= terms.withdrawal_fee) {
     return BELOW_MIN_WITHDRAWAL;
   }
+  if (const Reason reason = CheckPayable(withdrawal); reason != NONE) {
+    return reason;
+  }
   const CustodyState::Allowlist& allowlist = state_.allowlists[withdrawal.account];
-  const auto* listed = std::ranges::find_if(
-      allowlist, [&](const auto& any) { return any && any->address == withdrawal.address; });
+  const auto* listed = std::ranges::find_if(allowlist, [&](const auto& any) {
+    return any && IsSameAddress(any->address, withdrawal.address);
+  });
   if (listed == allowlist.end()) {
     return UNKNOWN_ADDRESS;
   }
@@ -304,6 +261,9 @@ Reason Custody::Advance(Command command) {
     const NetworkTerms* terms = FindTerms(withdrawal.asset, withdrawal.address.network);
     if (terms == nullptr || terms->withdraw_enabled == 0) {
       return WITHDRAWALS_SUSPENDED;
+    }
+    if (const Reason reason = CheckPayable(withdrawal); reason != NONE) {
+      return reason;
     }
     withdrawal.state = wanted;
     withdrawal.counterparty = actor;

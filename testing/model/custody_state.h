@@ -12,13 +12,18 @@
 #include <vector>
 
 #include "protocol/custody.h"
+#include "testing/model/arithmetic.h"
 
 namespace lockstep::model {
 
 struct CustodyState {
   struct Supplied {
     PaymentAddress address;
-    std::uint64_t account = 0;  // 0: unused
+    std::uint64_t account = 0;  // 0: none
+    bool is_in_pool = true;
+    bool is_shown = false;      // to its account
+    bool is_duplicate = false;  // of another spelling, which stands for it
+    bool is_contested = false;
   };
   struct Listed {
     PaymentAddress address;
@@ -38,6 +43,15 @@ struct CustodyState {
     std::int64_t finished_s = 0;
     std::int64_t horizon_s = 0;  // once it has expired
   };
+  struct Dust {
+    std::uint32_t asset = 0;
+    Wide amount = 0;  // in 10^-18 of a unit; below 0 after a reversal
+  };
+  struct Shortfall {
+    std::uint64_t account = 0;
+    std::uint32_t asset = 0;
+    std::int64_t amount = 0;
+  };
   using Allowlist = std::array<std::optional<Listed>, 20>;
 
   std::vector<NetworkTerms> terms;  // in order of creation
@@ -50,6 +64,12 @@ struct CustodyState {
   std::deque<Expiring> expiring_deposits;                                // oldest first
   std::deque<Expiring> expiring_withdrawals;                             // oldest first
   std::set<std::uint64_t> expired;                                       // payment ids
+  std::vector<NetworkRules> rules;                                       // in order of creation
+  std::map<std::uint64_t, std::int64_t> dust_of;                         // by payment id
+  // These three are in the order of the query.
+  std::vector<Dust> dust;  // each asset that has ever had dust, a held deposit or a shortfall
+  std::vector<Shortfall> shortfalls;
+  std::vector<std::uint64_t> held;  // payment ids
   std::int64_t horizon_s = 0;
   std::int64_t last_undated_ns = 0;  // when such a deposit was credited
   std::int64_t last_dated_ns = 0;

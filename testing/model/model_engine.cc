@@ -149,7 +149,9 @@ std::vector<Message> ModelEngine::Apply(std::int64_t log_position, std::int64_t 
       legacy_countdowns_.insert(key.first);
     }
   }
-  rules_ = next_rules_;
+  if (std::exchange(rules_, next_rules_) < 9 && rules_ >= 9) {
+    Custody(*this).MergeSpellings();
+  }
   futures_.counts_realised = rules_ >= 7;
   if (rules_ >= 9 && !std::exchange(futures_.is_fair, true)) {
     BeginOwnWork();
@@ -177,7 +179,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
       id == sbe::TimelineStep::SBE_TEMPLATE_ID ||   // nor timelines
       (rules_ < 9 &&
        (id == sbe::RenameAsset::SBE_TEMPLATE_ID || id == sbe::DelistSymbol::SBE_TEMPLATE_ID)) ||
-      (rules_ < 8 && FamilyOf(id) == CommandFamily::kCustody) ||
+      (rules_ < RowOf(id).first_rules && FamilyOf(id) == CommandFamily::kCustody) ||
       (rules_ < 8 && id == sbe::SessionStep::SBE_TEMPLATE_ID) ||
       (rules_ < 6 && FamilyOf(id) == CommandFamily::kContract) ||
       (rules_ < 4 && (id == sbe::PlaceOrderList::SBE_TEMPLATE_ID ||

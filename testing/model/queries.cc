@@ -28,7 +28,9 @@ enum Kind : std::uint8_t {
   kCustodyTerms = 11,
   kAddresses = 12,
   kWithdrawals = 13,
-  kHouseFunds = 14
+  kHouseFunds = 14,
+  kUncredited = 19,
+  kWithdrawing = 20
 };
 
 }  // namespace
@@ -60,7 +62,9 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     AddAccount(context_.account);
   }
   const auto account = accounts_.find(context_.account);
-  const bool of_custody = context_.account == 0 && kind >= kCustodyTerms && kind <= kHouseFunds;
+  const bool of_custody =
+      context_.account == 0 && ((kind >= kCustodyTerms && kind <= kHouseFunds) ||
+                                kind == kUncredited || kind == kWithdrawing);
   const bool of_all =
       of_custody || kind == kReference || (kind == kTransfers && context_.account == 0);
   if (!of_all && !lacks_row && account == accounts_.end()) {
@@ -146,10 +150,12 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     rows = Custody(*this).QueryTerms(false);
   } else if (of_custody && kind == kAddresses) {
     rows = Custody(*this).QueryAddresses(codec.orderId());
-  } else if (of_custody && kind == kWithdrawals) {
+  } else if (of_custody && kind == kWithdrawing) {
+    rows = Custody(*this).QueryWithdrawing(codec.orderId());
+  } else if (of_custody && kind != kHouseFunds) {
     const std::uint32_t max_rows = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
-    rows =
-        Custody(*this).QueryWithdrawals(codec.afterOrderId(), std::min(max_rows, kMaxRows), more);
+    const auto list = kind == kWithdrawals ? &Custody::QueryWithdrawals : &Custody::QueryUncredited;
+    rows = (Custody(*this).*list)(codec.afterOrderId(), std::min(max_rows, kMaxRows), more);
   } else if (of_custody) {
     rows = Custody(*this).QueryFunds();
   } else if (reason == kPass) {

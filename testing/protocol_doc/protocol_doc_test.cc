@@ -36,10 +36,14 @@ const std::set<std::string> kNotOnTheWire = {
     "OpeningReport"};
 // Only the HTTP gateways and history use these.
 const std::set<std::string> kCustodyMessages = {
-    "SetCustodyTerms", "AddDepositAddress", "AssignDepositAddress", "ListWithdrawalAddress",
-    "CreditDeposit",   "RequestWithdrawal", "AdvanceWithdrawal",    "InternalTransfer",
-    "CollectFunds",    "ClosePositions",    "CustodyTerms",         "AddressReport",
-    "PaymentReport",   "Posting",           "HouseFunds",           "PositionsClosed"};
+    "SetCustodyTerms",       "AddDepositAddress", "AssignDepositAddress",
+    "ListWithdrawalAddress", "CreditDeposit",     "RequestWithdrawal",
+    "AdvanceWithdrawal",     "InternalTransfer",  "CollectFunds",
+    "ClosePositions",        "CustodyTerms",      "AddressReport",
+    "PaymentReport",         "Posting",           "HouseFunds",
+    "PositionsClosed",       "SetNetworkRules",   "ChangeDepositAddress",
+    "CreditExactDeposit",    "ReverseDeposit",    "ApproveDeposit",
+    "NetworkRules",          "CustodyBalance"};
 
 std::string ReadFile(const std::string& path) {
   std::ifstream file(path, std::ios::binary);

@@ -122,10 +122,12 @@ std::map<std::string, std::vector<Reason>> CustodyReasons() {
       UNKNOWN_ACCOUNT,      ACCOUNT_DISABLED,     INVALID_ADDRESS,   INVALID_CLIENT_ORDER_ID,
       UNKNOWN_NETWORK,      INVALID_AMOUNT,       PAYMENT_ID_REUSED, WITHDRAWALS_SUSPENDED,
       BELOW_MIN_WITHDRAWAL, UNKNOWN_ADDRESS,      ADDRESS_TOO_NEW,   DAILY_LIMIT_REACHED,
-      EXCHANGE_FULL,        INSUFFICIENT_BALANCE, FUNDS_MISSING,     UNKNOWN_COMMAND};
+      EXCHANGE_FULL,        INSUFFICIENT_BALANCE, FUNDS_MISSING,     UNKNOWN_COMMAND,
+      HAS_SHORTFALL,        WITHDRAWAL_STEP,      MEMO_REQUIRED};
   table[TemplateKey<sbe::AdvanceWithdrawal>()] = {
       INVALID_DEFINITION, UNKNOWN_WITHDRAWAL,    WRONG_WITHDRAWAL_STATE, NEEDS_OTHER_APPROVER,
-      ACCOUNT_DISABLED,   WITHDRAWALS_SUSPENDED, UNKNOWN_COMMAND};
+      ACCOUNT_DISABLED,   WITHDRAWALS_SUSPENDED, UNKNOWN_COMMAND,        HAS_SHORTFALL,
+      WITHDRAWAL_STEP,    MEMO_REQUIRED};
   table[TemplateKey<sbe::InternalTransfer>()] = {
       UNKNOWN_ACCOUNT, ACCOUNT_DISABLED,     EXCHANGE_FULL, INVALID_DEFINITION, UNKNOWN_ASSET,
       INVALID_AMOUNT,  INSUFFICIENT_BALANCE, FUNDS_MISSING, UNKNOWN_COMMAND};
@@ -138,6 +140,19 @@ std::map<std::string, std::vector<Reason>> CustodyReasons() {
   table[TemplateKey<sbe::CreditOpening>()] = {
       INVALID_DEFINITION, NEEDS_OTHER_APPROVER, PAYMENT_ID_REUSED, UNKNOWN_ACCOUNT,
       UNKNOWN_ASSET,      INVALID_AMOUNT,       EXCHANGE_FULL,     UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::SetNetworkRules>()] = {UNKNOWN_ASSET, INVALID_DEFINITION, EXCHANGE_FULL,
+                                                UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ChangeDepositAddress>()] = {
+      UNKNOWN_ACCOUNT, INVALID_ADDRESS, UNKNOWN_NETWORK, UNKNOWN_ADDRESS,
+      ADDRESS_TAKEN,   EXCHANGE_FULL,   UNKNOWN_COMMAND};
+  // CreditDeposit covers the reasons that do not depend on the dust.
+  table[TemplateKey<sbe::CreditExactDeposit>()] = {PAYMENT_ID_REUSED, INVALID_AMOUNT,
+                                                   UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ApproveDeposit>()] = {INVALID_DEFINITION, UNKNOWN_DEPOSIT, INVALID_AMOUNT,
+                                               UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ReverseDeposit>()] = {
+      INVALID_ADDRESS,   INVALID_DEFINITION,   UNKNOWN_NETWORK, UNKNOWN_DEPOSIT,
+      PAYMENT_ID_REUSED, NEEDS_OTHER_APPROVER, UNKNOWN_COMMAND};
   return table;
 }
 
