@@ -53,13 +53,14 @@ export function useAddressBook(terms: Terms | undefined): Resource<ListedAddress
   };
 }
 
-export function AddressBook({ network, book }: { network: string; book: Resource<ListedAddress[]> }) {
+export function AddressBook({ terms, book }: { terms: Terms; book: Resource<ListedAddress[]> }) {
+  const { network } = terms;
   const review = useReview(book.reload);
   const add = () =>
     review.open({
       title: "addAddress",
       success: "addressAdded",
-      details: <NewAddressFields network={network} />,
+      details: <NewAddressFields {...terms} />,
       change: (field) => ({
         method: "POST",
         path: PATH,
@@ -115,7 +116,7 @@ export function AddressBook({ network, book }: { network: string; book: Resource
 }
 
 /** The inputs have no max length, because a browser would silently cut a pasted address. */
-function NewAddressFields({ network }: { network: string }) {
+function NewAddressFields({ network, withdrawTag }: Terms) {
   return (
     <>
       <Facts facts={[["network", network]]} />
@@ -125,8 +126,8 @@ function NewAddressFields({ network }: { network: string }) {
       </label>
       {network === PLAY_NETWORK && <p class="soft">{tw("playAddress")}</p>}
       <label>
-        {tw("optionalMemo")}
-        <input name="memo" autocomplete="off" autocapitalize="off" spellcheck={false} />
+        {tw(withdrawTag ? "memo" : "optionalMemo")}
+        <input name="memo" autocomplete="off" autocapitalize="off" spellcheck={false} required={withdrawTag} />
       </label>
     </>
   );

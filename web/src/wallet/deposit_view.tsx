@@ -1,9 +1,11 @@
+import { parse } from "../common/decimal.ts";
 import { PanelState } from "../common/panel_state.tsx";
 import { useResource } from "../common/resource.ts";
+import { formatAmount } from "./amount.tsx";
 import { Copyable, QrCode } from "./export.tsx";
 import type { Funds } from "./funds.ts";
 import { DepositHistory } from "./history_view.tsx";
-import { Panel } from "./layout.tsx";
+import { Facts, Panel } from "./layout.tsx";
 import { NetworkFields, PLAY_NETWORK, type Terms, useNetworkChoice } from "./networks.tsx";
 import { CAPITAL, read } from "./requests.ts";
 import { tw } from "./texts.ts";
@@ -15,7 +17,12 @@ export function DepositView({ funds, coin }: { funds: Funds; coin: string }) {
       <Panel id="deposit-form" title="deposit">
         <div class="column">
           <NetworkFields {...choice} />
-          {choice.terms && <DepositAddress {...choice.terms} />}
+          {choice.terms?.depositEnable && <DepositAddress {...choice.terms} />}
+          {choice.terms?.depositEnable === false && (
+            <p id="deposits-suspended" class="callout">
+              {tw("depositsSuspended")}
+            </p>
+          )}
         </div>
       </Panel>
       <DepositHistory funds={funds} />
@@ -23,7 +30,7 @@ export function DepositView({ funds, coin }: { funds: Funds; coin: string }) {
   );
 }
 
-function DepositAddress({ coin, network }: Terms) {
+function DepositAddress({ coin, network, depositDust }: Terms) {
   const assigned = useResource(`${coin} ${network}`, () =>
     read<{ address: string; tag: string }>(`${CAPITAL}/deposit/address`, { coin, network }),
   );
@@ -51,6 +58,7 @@ function DepositAddress({ coin, network }: Terms) {
           )}
         </div>
       </div>
+      <Facts facts={[["minDeposit", formatAmount(parse(depositDust), coin)]]} />
       <p class="callout">{tw(network === PLAY_NETWORK ? "playDeposit" : "depositHelp")}</p>
     </>
   );

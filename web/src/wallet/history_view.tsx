@@ -26,6 +26,7 @@ interface Payment extends Destination {
 
 interface Deposit extends Payment {
   insertTime: number;
+  status: 0 | 1 | 2;
 }
 
 interface Withdrawal extends Payment {
@@ -41,6 +42,12 @@ interface Transfer {
   amount: string;
   type: string;
 }
+
+const DEPOSIT_STATES = [
+  { text: "held", colour: "warn" },
+  { text: "completed", colour: "buy" },
+  { text: "reversed", colour: "sell" },
+] as const;
 
 const WITHDRAWAL_STATES: Record<number, { text: TextKey; colour: string; isOpen?: true }> = {
   1: { text: "cancelled", colour: "soft" },
@@ -78,7 +85,7 @@ export function DepositHistory({ funds }: { funds: Funds }) {
           ["time", (row) => formatDateTime(row.insertTime)],
           ["amount", (row) => formatAmount(parse(row.amount), row.coin), "number"],
           ...ROUTE_COLUMNS,
-          ["status", () => <span class="buy">{tw("completed")}</span>, "number"],
+          ["status", (row) => <span class={DEPOSIT_STATES[row.status].colour}>{tw(DEPOSIT_STATES[row.status].text)}</span>, "number"],
         ]}
       />
     </Panel>

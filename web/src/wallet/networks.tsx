@@ -12,7 +12,12 @@ export const PLAY_NETWORK = "PLAY";
 export interface Terms {
   coin: string;
   network: string;
+  depositEnable: boolean;
+  /** The min deposit. */
+  depositDust: string;
   withdrawEnable: boolean;
+  /** Whether a withdrawal needs a memo. */
+  withdrawTag: boolean;
   withdrawIntegerMultiple: string;
   withdrawFee: string;
   withdrawMin: string;

@@ -74,6 +74,11 @@ export const tw = defineTexts({
   coinNotOffered: ["The requested coin cannot be deposited or withdrawn.", "所选币种暂不支持充值和提现。"],
   depositAddress: ["Deposit address", "充值地址"],
   memoRequired: ["Memo: required, or the deposit may be lost", "备注 (Memo)：必须填写，否则资金可能丢失"],
+  minDeposit: ["Minimum deposit", "最小充值数量"],
+  depositsSuspended: [
+    "Deposits of this coin are suspended on this network. Funds that you have sent are credited when they resume.",
+    "该币种在此网络上已暂停充值。已发送的资金将在恢复后到账。",
+  ],
   depositHelp: [
     "Send only the selected coin on the selected network, or the funds may be lost. Your spot wallet is credited once the transaction is final.",
     "请仅通过所选网络充值所选币种，否则资金可能丢失。交易确认后，资金将计入现货钱包。",
@@ -151,6 +156,8 @@ export const tw = defineTexts({
   processing: ["Processing", "处理中"],
   manualPayment: ["Booked by the operator", "运营方手动记账"],
   completed: ["Completed", "已完成"],
+  held: ["Received, not credited", "已收到，未入账"],
+  reversed: ["Reversed by the network", "已被网络回滚"],
   cancelled: ["Cancelled", "已取消"],
   rejected: ["Rejected, refunded", "已拒绝并退回"],
   failed: ["Failed, refunded", "失败，已退回"],

@@ -23,7 +23,7 @@ import { useReview } from "./review_dialog.tsx";
 import { tw } from "./texts.ts";
 
 /** Without a daily limit, `withdrawMax` is the engine's max amount, in the asset's smallest units. */
-const UNLIMITED_UNITS = 2n ** 62n - 1n;
+const UNLIMITED_DIGITS = String(2n ** 62n - 1n);
 
 export function WithdrawView({ funds, coin }: { funds: Funds; coin: string }) {
   const choice = useNetworkChoice(coin);
@@ -47,7 +47,7 @@ export function WithdrawView({ funds, coin }: { funds: Funds; coin: string }) {
             )}
           </div>
         </Panel>
-        {terms && <AddressBook key={terms.network} network={terms.network} book={book} />}
+        {terms && <AddressBook key={terms.network} terms={terms} book={book} />}
       </div>
       <WithdrawalHistory funds={funds} />
     </>
@@ -143,7 +143,7 @@ function WithdrawForm({
             ["minimum", show(rules.minimum)],
             [
               "dailyLimit",
-              rules.dailyLimit / rules.step >= UNLIMITED_UNITS ? tw("unlimited") : show(rules.dailyLimit),
+              terms.withdrawMax.replace(".", "").startsWith(UNLIMITED_DIGITS) ? tw("unlimited") : show(rules.dailyLimit),
             ],
             ["fee", show(fee)],
             ["received", show(amount === null ? undefined : amount - fee)],

@@ -186,6 +186,19 @@ export const tView = defineTexts({
   HELD: ["Awaiting approval", "待审批"],
   APPROVED: ["Approved, awaiting payment", "已批准，待付款"],
   CLAIMED: ["Being paid", "付款中"],
+  heldDeposits: ["Held deposits", "暂缓入账的充值"],
+  noHeldDeposits: ["No deposit is held.", "暂无暂缓入账的充值。"],
+  externalId: ["Transaction", "交易编号"],
+  creditDeposit: ["Credit", "入账"],
+  creditDepositTitle: ["Credit held deposit", "为暂缓的充值入账"],
+  creditDepositWarning: [
+    "The customer can spend the funds at once, although deposits are suspended or the amount is below the minimum.",
+    "即使充值已暂停或数量低于下限，客户也可立即使用这笔资金。",
+  ],
+  shortfalls: ["Owed after reversed deposits", "充值回滚后的欠款"],
+  uncredited: ["Outside the ledger", "账外资金"],
+  dust: ["Dust", "尾数"],
+  shortfall: ["Shortfall", "欠款"],
 
   // Risk and funds
   byCluster: ["By cluster", "各集群"],

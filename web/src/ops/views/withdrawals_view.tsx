@@ -2,6 +2,7 @@ import { formatDateTime } from "../../common/time.ts";
 import type { Action } from "../admin/actions.ts";
 import { operator } from "../admin/operator.ts";
 import { ReadState, useRead } from "../admin/reads.tsx";
+import { DepositPanels } from "./deposit_panels.tsx";
 import { tView } from "./texts.ts";
 import { amount, customerLink, Panel, Table, type ViewProps } from "./view.tsx";
 
@@ -70,6 +71,7 @@ export function WithdrawalsView(props: ViewProps) {
       <WithdrawalsPanel {...props} state="HELD" />
       <WithdrawalsPanel {...props} state="APPROVED" />
       <WithdrawalsPanel {...props} state="CLAIMED" />
+      <DepositPanels {...props} />
     </>
   );
 }
