@@ -1,10 +1,20 @@
 #include "gateway/egress_publisher.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <vector>
+
 #include "base/assert.h"
+#include "base/clock.h"
 #include "base/limits.h"
 #include "base/os/large_buffer.h"
 #include "base/os/prefetch.h"
+#include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 #include "gateway/event_headers.h"
+#include "gateway/order_latencies.h"
+#include "gateway/private_event_store.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AddressReport.h"
@@ -47,6 +57,7 @@
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/due_work.h"
 #include "protocol/entry.h"
+#include "protocol/frame.h"
 
 namespace lockstep {
 namespace {

@@ -58,7 +58,7 @@ Step CustodyGenerator::Next(const model::ModelEngine& model) {
   if (random_.Chance(8)) {
     const std::string query = LineOf({"query",
                                       {"account", random_.Chance(5) ? RandomAccount() : 0},
-                                      {"kind", random_.Pick<int>({11, 12, 13, 14, 19, 20})},
+                                      {"kind", random_.Pick<int>({11, 12, 13, 14, 20, 21})},
                                       {"order", RandomAccount()},
                                       {"after", random_.Between(0, 2)},
                                       {"rows", random_.Between(0, 3)}});

@@ -29,8 +29,8 @@ enum Kind : std::uint8_t {
   kAddresses = 12,
   kWithdrawals = 13,
   kHouseFunds = 14,
-  kUncredited = 19,
-  kWithdrawing = 20
+  kUncredited = 20,
+  kWithdrawing = 21
 };
 
 }  // namespace

@@ -6,8 +6,14 @@
 #include <span>
 
 #include "base/limits.h"
+#include "engine/book/slots.h"
 #include "engine/checks/share_checks.h"
+#include "engine/config/fair_limits.h"
+#include "engine/custody/custody_tables.h"
+#include "engine/events/custody_events.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/memory/keyed_table.h"
+#include "engine/state/current_command.h"
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
 #include "lockstep_sbe/ChangeDepositAddress.h"
@@ -17,6 +23,9 @@
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/SetCustodyTerms.h"
+#include "protocol/custody.h"
+#include "protocol/entry.h"
+#include "protocol/registered_accounts.h"
 
 namespace lockstep {
 

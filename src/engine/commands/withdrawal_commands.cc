@@ -7,14 +7,22 @@
 
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "engine/book/slots.h"
 #include "engine/checks/share_checks.h"
+#include "engine/custody/custody_tables.h"
 #include "engine/memory/hash.h"
+#include "engine/memory/keyed_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
+#include "protocol/custody.h"
+#include "protocol/entry.h"
+#include "protocol/rules.h"
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {

@@ -8,8 +8,13 @@
 #include <string_view>
 
 #include "base/limits.h"
+#include "base/state_machine.h"
+#include "base/status.h"
 #include "base/time_units.h"
+#include "engine/config/engine_limits.h"
 #include "engine/memory/hash.h"
+#include "engine/memory/keyed_table.h"
+#include "protocol/custody.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

@@ -8,8 +8,14 @@
 
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "engine/book/slots.h"
 #include "engine/commands/second_operator.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/custody/custody_tables.h"
+#include "engine/events/custody_events.h"
 #include "engine/memory/hash.h"
+#include "engine/memory/keyed_table.h"
+#include "engine/state/current_command.h"
 #include "lockstep_sbe/ApproveDeposit.h"
 #include "lockstep_sbe/CreditDeposit.h"
 #include "lockstep_sbe/CreditExactDeposit.h"
@@ -19,6 +25,9 @@
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/ReverseDeposit.h"
 #include "lockstep_sbe/SetNetworkRules.h"
+#include "protocol/custody.h"
+#include "protocol/entry.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -3,9 +3,18 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/commands/perpetual_commands.h"
+#include "engine/matching/mass_cancels.h"
 #include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/ledger.h"
 #include "lockstep_sbe/HoldingChange.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 

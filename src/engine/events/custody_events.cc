@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "engine/custody/custody_tables.h"
+#include "engine/events/event_writer.h"
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/CustodyBalance.h"
 #include "lockstep_sbe/CustodyTerms.h"
@@ -10,6 +12,7 @@
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "protocol/custody.h"
 
 namespace lockstep {
 namespace {

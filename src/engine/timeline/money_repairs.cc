@@ -12,6 +12,7 @@
 #include "engine/config/pool_sizes.h"
 #include "engine/losses/crossing_journal.h"
 #include "engine/losses/timeline_tables.h"
+#include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/timeline/timeline_facts.h"
 #include "protocol/timeline/timeline.h"

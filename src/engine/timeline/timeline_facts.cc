@@ -1,12 +1,25 @@
 #include "engine/timeline/timeline_facts.h"
 
 #include <algorithm>
+#include <cstdint>
 
+#include "engine/book/records.h"
+#include "engine/book/symbol.h"
+#include "engine/custody/custody_tables.h"
+#include "engine/events/event_writer.h"
+#include "engine/losses/crossing_journal.h"
 #include "engine/losses/timeline_tables.h"
 #include "engine/state/debt.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/transfer_table.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TimelineRow.h"
+#include "protocol/custody.h"
+#include "protocol/listings.h"
+#include "protocol/timeline/timeline.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {

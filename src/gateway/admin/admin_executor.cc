@@ -1,9 +1,24 @@
 #include "gateway/admin/admin_executor.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <utility>
+#include <vector>
 
+#include "base/counter.h"
+#include "base/status.h"
+#include "base/strong_id.h"
+#include "gateway/admin/actions/admin_action.h"
 #include "gateway/admin/actions/admin_error.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/signed_requests.h"
+#include "gateway/audit_lines.h"
+#include "gateway/commands_in_flight.h"
+#include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
@@ -31,6 +46,7 @@
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -9,13 +9,25 @@
 #include <vector>
 
 #include "auth/permission_names.h"
+#include "base/strong_id.h"
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/custody_actions.h"
 #include "gateway/admin/risk_report.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/ledger/ledger_requests.h"
 #include "gateway/ledger/payment_parameters.h"
+#include "history/api/history.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "protocol/custody.h"
 #include "protocol/decimal.h"
+#include "protocol/query_kind.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

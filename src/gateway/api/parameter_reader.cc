@@ -2,15 +2,24 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <system_error>
 #include <unordered_set>
 #include <utility>
+#include <vector>
 
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameters.h"
 #include "protocol/contracts.h"
 #include "protocol/decimal.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/client_order_id.h"
 
 namespace lockstep {

@@ -1,9 +1,20 @@
 #include "gateway/binance/gateway_loop.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <future>
+#include <memory>
+#include <span>
 #include <utility>
+#include <vector>
 
+#include "base/strong_id.h"
 #include "base/time_units.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/shared_loop.h"
+#include "gateway/binance/binance_gateway.h"
 #include "gateway/event_headers.h"
 #include "gateway/gateway_limits.h"
 #include "lockstep_sbe/AssetDefinition.h"
@@ -17,6 +28,7 @@
 #include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
+#include "protocol/contract_mark.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
 

@@ -29,19 +29,6 @@ HistoryKey PaymentsPrefix(std::uint64_t owner, std::uint8_t kind) {
   return HistoryKey(HistoryTable::kPayments).Put64(owner).Put8(kind);
 }
 
-}  // namespace
-
-void PutPaymentRow(const Payment& payment, std::uint32_t command_index, RowBatch& rows) {
-  std::string value;
-  EncodeStoredPayment(payment, value);
-  const bool is_internal = payment.kind == sbe::PaymentKind::INTERNAL;
-  rows.Put(PaymentsPrefix(is_internal ? payment.owner : payment.account, payment.kind)
-               .Put64(static_cast<std::uint64_t>(payment.created_ns))
-               .Put64(payment.id)
-               .Put32(command_index),
-           value);
-}
-
 // The engine has forgotten when a credited deposit was created, so its reversal cannot replace its
 // row. The reversal gets a row at time 0 instead, and a scan applies that row to the deposit.
 bool IsReversalRow(const Payment& payment) {
@@ -55,6 +42,19 @@ Status ApplyReversal(const HistoryStore& store, const HistoryKey& prefix, Paymen
       store.Get(HistoryKey(prefix).Put64(0).Put64(deposit.id).Put32(0), value));
   deposit.state = is_reversed ? std::uint8_t{sbe::PaymentState::REVERSED} : deposit.state;
   return Status::Ok();
+}
+
+}  // namespace
+
+void PutPaymentRow(const Payment& payment, std::uint32_t command_index, RowBatch& rows) {
+  std::string value;
+  EncodeStoredPayment(payment, value);
+  const bool is_internal = payment.kind == sbe::PaymentKind::INTERNAL;
+  rows.Put(PaymentsPrefix(is_internal ? payment.owner : payment.account, payment.kind)
+               .Put64(static_cast<std::uint64_t>(payment.created_ns))
+               .Put64(payment.id)
+               .Put32(command_index),
+           value);
 }
 
 void PutPaymentReport(std::span<const std::byte> event, RowBatch& rows) {
@@ -103,7 +103,8 @@ Result<bool> ScanPaymentRows(const HistoryStore& store, const PaymentQuery& quer
     if (payment.created_ns < query.start_ns || IsReversalRow(payment)) {
       break;
     }
-    if (payment.kind == sbe::PaymentKind::DEPOSIT && payment.created_ns != 0) {
+    // A manual credit has no network, and its id is no payment id.
+    if (payment.kind == sbe::PaymentKind::DEPOSIT && payment.address.network.size() != 0) {
       LOCKSTEP_RETURN_IF_ERROR(ApplyReversal(store, prefix, payment));
     }
     if ((!query.matches || query.matches(payment)) && ++scan.matched > query.skip) {

@@ -1,8 +1,12 @@
 #include "gateway/admin/actions/admin_endpoint.h"
 
 #include <array>
+#include <cstdint>
+#include <span>
+#include <string_view>
 
 #include "auth/key_store.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {

@@ -2,7 +2,9 @@
 
 #include <array>
 #include <cstddef>
+#include <string_view>
 
+#include "gateway/api/api_error.h"
 #include "gateway/error_table.h"
 #include "protocol/last_values.h"
 

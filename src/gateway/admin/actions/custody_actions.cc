@@ -11,8 +11,14 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/strong_id.h"
+#include "gateway/admin/actions/action_commands.h"
+#include "gateway/admin/actions/admin_action.h"
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_requests.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/ledger/address_patterns.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/AddDepositAddress.h"
@@ -28,8 +34,11 @@
 #include "lockstep_sbe/ReverseDeposit.h"
 #include "lockstep_sbe/SetCustodyTerms.h"
 #include "lockstep_sbe/SetNetworkRules.h"
+#include "protocol/custody.h"
 #include "protocol/decimal.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -5,20 +5,33 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <cstring>
 #include <optional>
 #include <ranges>
 #include <span>
+#include <string>
+#include <string_view>
 
+#include "auth/key_store.h"
 #include "base/ascii.h"
 #include "base/limits.h"
+#include "base/status.h"
 #include "base/strings.h"
+#include "base/strong_id.h"
+#include "gateway/admin/actions/action_commands.h"
+#include "gateway/admin/actions/admin_action.h"
 #include "gateway/admin/actions/admin_error.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/commands.h"
 #include "protocol/decimal.h"
 #include "protocol/entry.h"
 #include "protocol/operator_stamp.h"
+#include "protocol/permissions.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

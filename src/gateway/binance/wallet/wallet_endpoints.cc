@@ -18,6 +18,7 @@
 #include "lockstep_sbe/AccountStatus.h"
 #include "protocol/custody.h"
 #include "protocol/decimal.h"
+#include "protocol/query_kind.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 
