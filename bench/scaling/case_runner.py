@@ -17,7 +17,7 @@ ROUTES = {f"{method.upper()} {path.replace('{act}', act)}": (operation, document
           for method, path, operation in operations(document) for act in ("status", "filters", "fees")}
 SCHEMA_COMMANDS = {message.attrib["name"] for message in ElementTree.parse(ROOT / "schema/lockstep.xml").iterfind(".//field[@type='CommandHeader']/..")}
 SESSION_MESSAGES = {message.attrib["name"] for message in ElementTree.parse(ROOT / "schema/lockstep.xml").iterfind("{*}message")
-                    if 80 <= int(message.attrib["id"]) < 100}
+                    if 80 <= int(message.attrib["id"]) < 94}
 SESSION_MESSAGES -= {"Challenge", "LogonAck", "SessionReject", "ResendEnd", "Redirect", "NewLeaderEvent", "SubscribeAck", "FeedResendEnd"}  # the exchange's
 # The methods of the WebSocket APIs, by route if they have one.
 METHODS = {f"{one.method.upper()} {one.path}" if one.path else one.name: f"{'/ws-fapi/v1' if one.path.startswith('/fapi') else '/ws-api/v3'} {one.name}"
@@ -30,6 +30,7 @@ FIX_MESSAGES = {(dialect, message.attrib["msgtype"]): f"{dialect} {message.attri
 REQUIRED = {*ROUTES, *SCHEMA_COMMANDS, *SESSION_MESSAGES, *METHODS.values(), *STREAM_METHODS, *FIX_MESSAGES.values()}
 # The commands that the binary port does not accept, and the case that sends each one.
 CARRIERS = {
+    "RenameAsset": "PUT /admin/v1/asset/name", "DelistSymbol": "PUT /admin/v1/symbol/delisting",
     "Tick": "an idle second", "SetPoolSizes": "a restart", "ActivateRules": "the first start", "SessionStep": "FIX NewOrderSingle",
     "TransferOut": "POST /admin/v1/transfer", "TransferIn": "POST /admin/v1/transfers/in", "TransferDone": "POST /admin/v1/transfers/end, credited",
     "TransferBack": "POST /admin/v1/transfers/end, refused", "MoveSymbol": "POST /admin/v1/moves/step, EXPORT_SYMBOL",

@@ -23,6 +23,10 @@ def markets(run: CaseRunner) -> None:
     for act, change in SYMBOL_CHANGES.items():
         run.call(f"PUT /admin/v1/symbol/{act}", symbol=symbol, **change)
     run.call("DELETE /admin/v1/contract", symbol=symbol)
+    run.call("PUT /admin/v1/asset/name", asset=f"N{new}", newName=f"R{new}")
+    spot = {"symbol": f"N{new}BTC", "symbolId": next(NEW_IDS)}
+    run.venue.ask("admin", "POST /admin/v1/symbol", **spot, **PAIR)
+    run.call("PUT /admin/v1/symbol/delisting", symbol=spot["symbol"], delistTime="NOW")
     run.call("PUT /admin/v1/fees/tier", tier=1, asset="USDT", volume=10**9 + new, makerFee="0.0008", takerFee="0.0009")
     run.call("PUT /admin/v1/symbol/filters, a deep book", symbol="BTCUSDT", maxQty=new)
 

@@ -97,6 +97,7 @@ def map_changes(run: CaseRunner) -> None:
     own = {"symbol": f"N{new}USDT"}
     run.call("PUT /coordinator/v1/cluster/custody", cluster="A")
     run.call("POST /coordinator/v1/asset", asset=f"N{new}", assetId=new, scale=8)
+    run.call("PUT /coordinator/v1/asset/name", asset=f"N{new}", newName=f"R{new}")
     run.call("POST /coordinator/v1/symbol", **own, symbolId=new, cluster="A", status="HALT", **PAIR)
     for act, change in SYMBOL_CHANGES.items():
         run.call(f"PUT /coordinator/v1/symbol/{act}", **own, **change)

@@ -13,13 +13,11 @@
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/DelistContract.h"
-#include "lockstep_sbe/DelistSymbol.h"
 #include "lockstep_sbe/Deposit.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "lockstep_sbe/PostPrice.h"
 #include "lockstep_sbe/Query.h"
-#include "lockstep_sbe/RenameAsset.h"
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "lockstep_sbe/SetAccountStatus.h"
 #include "lockstep_sbe/SetAccountTerms.h"
@@ -175,14 +173,6 @@ std::vector<SampleMessage> SampleCommands() {
     FillCommandHeader(m.header());
     m.symbol(1).makerFeePpm(1000).takerFeePpm(1000).reserved(0);
     FillFilters(m.filters());
-  }));
-  samples.push_back(Make<sbe::RenameAsset>("RenameAsset", [](sbe::RenameAsset& m) {
-    FillCommandHeader(m.header());
-    m.asset(7).reserved(0).putName(std::string_view("POL"));
-  }));
-  samples.push_back(Make<sbe::DelistSymbol>("DelistSymbol", [](sbe::DelistSymbol& m) {
-    FillCommandHeader(m.header());
-    m.delistNs(1'700'000'000'000'000'000).symbol(1).relists(0).reserved8(0).reserved16(0);
   }));
   samples.push_back(Make<sbe::CreateAccount>("CreateAccount", [](sbe::CreateAccount& m) {
     FillCommandHeader(m.header());

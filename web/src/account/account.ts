@@ -1,6 +1,6 @@
 // The user's spot orders, trades and balances, over the leader's WebSocket API. Each order carries a nonce: after a
 // lost connection the page resends the order, and the exchange places it exactly once.
-import { markChanged } from "../common/changes.ts";
+import { markChanged, watch } from "../common/changes.ts";
 import { type Decimal, divide, formatExact, min, parse } from "../common/decimal.ts";
 import { type LoadState, retryDelayMs } from "../common/resource.ts";
 import { createSigner, type Key, type Parameters, randomId, signed } from "../common/sign.ts";
@@ -88,6 +88,18 @@ class Account {
   private readonly spot = new SpotBalances(() => this.request("account.status", { omitZeroBalances: true }));
   /** The latest `loadSymbol`. An earlier one stops when it finds itself replaced. */
   private history: { symbol: string; state: LoadState } | null = null;
+
+  constructor() {
+    // No event reports that an asset was renamed, but the market's rules show it.
+    let shown = { name: "", assets: "" };
+    watch(["market"], () => {
+      const { name = "", base, quote } = market.instrument ?? {};
+      if (this.user && name === shown.name && `${base}/${quote}` !== shown.assets) {
+        this.spot.readSoon();
+      }
+      shown = { name, assets: `${base}/${quote}` };
+    });
+  }
 
   get balances(): Map<string, Balance> {
     return this.spot.byAsset;
