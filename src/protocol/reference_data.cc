@@ -23,7 +23,6 @@
 #include "protocol/contracts.h"
 #include "protocol/custody.h"
 #include "protocol/entry.h"
-#include "protocol/listings.h"
 #include "protocol/symbol_limits.h"
 
 namespace lockstep {

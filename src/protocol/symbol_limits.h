@@ -1,6 +1,6 @@
 // Per-account limits on a symbol: the filters MAX_POSITION, MAX_NUM_ALGO_ORDERS,
 // MAX_NUM_ICEBERG_ORDERS and MAX_NUM_ORDER_LISTS. CreateSymbol, SetSymbolRules and SymbolDefinition
-// carry them as a TrailingRecord.
+// carry them as a TrailingRecord, which in a SymbolDefinition also has the time of a delisting.
 #pragma once
 
 #include <cstddef>
@@ -36,6 +36,26 @@ template <class Codec>
 void PutLimits(Codec& codec, const SymbolLimits& limits) {
   if (limits != SymbolLimits{}) {
     codec.putLimits(reinterpret_cast<const char*>(&limits), sizeof(limits));
+  }
+}
+
+// The TrailingRecord of a SymbolDefinition. Without a delisting, it ends after the limits.
+struct DefinitionTrailer {
+  SymbolLimits limits;
+  std::int64_t delist_ns;
+};
+
+inline std::int64_t DelistNsOf(std::span<const std::byte> symbol_definition) {
+  return TrailingRecord<DefinitionTrailer>(symbol_definition, 0).delist_ns;
+}
+
+// Appends the record to an otherwise complete SymbolDefinition.
+template <class Codec>
+void PutDefinitionTrailer(Codec& codec, const DefinitionTrailer& trailer) {
+  if (trailer.delist_ns == 0) {
+    PutLimits(codec, trailer.limits);
+  } else {
+    codec.putLimits(reinterpret_cast<const char*>(&trailer), sizeof(trailer));
   }
 }
 

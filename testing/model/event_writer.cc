@@ -28,7 +28,7 @@
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
-#include "protocol/listings.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep::model {
 namespace {

@@ -76,7 +76,7 @@ LAYERS = {
     "net": "tls . client",
     "protocol": ". text|timeline",
     "engine": "config memory book accounts|custody|losses|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation "
-              "perpetual commands deposits migration timeline snapshot .",
+              "perpetual commands deposits listings migration timeline snapshot .",
     "sequencer": ". skip",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",

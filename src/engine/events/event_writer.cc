@@ -48,7 +48,6 @@
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/listings.h"
 #include "protocol/order_attributes.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/transfers.h"

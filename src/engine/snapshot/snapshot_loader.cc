@@ -30,7 +30,6 @@
 #include "engine/state/pair_table.h"
 #include "engine/state/snapshot_io.h"
 #include "engine/state/source_table.h"
-#include "protocol/listings.h"
 #include "protocol/rules.h"
 #include "protocol/symbol_limits.h"
 

@@ -12,9 +12,11 @@
 #include "engine/book/slots.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
-#include "protocol/listings.h"
 
 namespace lockstep {
+
+// An asset keeps every name that it has had, in a record of fixed size.
+inline constexpr std::size_t kMaxFormerNames = 4;
 
 using AssetName = std::array<char, sizeof(Asset::name)>;  // padded with zeros
 

@@ -17,7 +17,6 @@
 #include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TimelineRow.h"
 #include "protocol/custody.h"
-#include "protocol/listings.h"
 #include "protocol/timeline/timeline.h"
 #include "protocol/transfers.h"
 

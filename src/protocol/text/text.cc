@@ -20,7 +20,6 @@
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/listings.h"
 #include "protocol/operator_stamp.h"
 #include "protocol/order_attributes.h"
 #include "protocol/position_totals.h"
@@ -110,8 +109,8 @@ bool MayHaveStamp(const MessageText& message) {
   return id == sbe::Deposit::sbeTemplateId() || id == sbe::Withdraw::sbeTemplateId() ||
          id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId() ||
          id == sbe::CreditExactDeposit::sbeTemplateId() ||
-         id == sbe::ReverseDeposit::sbeTemplateId() ||
-         id == sbe::TimelineStep::sbeTemplateId() || id == sbe::ApproveOpening::sbeTemplateId();
+         id == sbe::ReverseDeposit::sbeTemplateId() || id == sbe::TimelineStep::sbeTemplateId() ||
+         id == sbe::ApproveOpening::sbeTemplateId();
 }
 
 std::span<const TrailerField> TrailerFields(const MessageText& message) {

@@ -16,7 +16,6 @@
 #include "gateway/api/parameter_reader.h"
 #include "protocol/commands.h"
 #include "protocol/decimal.h"
-#include "protocol/listings.h"
 
 namespace lockstep {
 namespace {
@@ -192,8 +191,7 @@ AdminAction MakeRenaming(const ActionRequest& request, ParameterReader& reader,
   action.explain = [name, &reference](const StepOutcome& outcome) {
     return outcome.reason == sbe::RejectReason::EXCHANGE_FULL
                ? MakeAdminError(AdminErrorKind::kRefused,
-                                "an asset keeps its former names, and has room for " +
-                                    std::to_string(kMaxFormerNames))
+                                "the asset keeps its former names, and has no room for another")
                : ExplainFormerName(outcome, reference, name);
   };
   return action;

@@ -1,4 +1,4 @@
-#include "engine/commands/listing_commands.h"
+#include "engine/listings/listing_commands.h"
 
 #include <algorithm>
 #include <array>
@@ -17,7 +17,6 @@
 #include "engine/state/order_visits.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
-#include "protocol/listings.h"
 
 namespace lockstep {
 namespace {
