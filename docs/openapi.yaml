@@ -3010,13 +3010,13 @@ components:
       schema: {enum: [FULL, MINI], default: FULL}
   schemas:
     Decimal:
-      description: A number with eight decimals, as a string.
+      description: A number with eight decimals, as a string. A price has nine or ten if its symbol's price scale has.
       type: string
-      pattern: '^-?[0-9]+\.[0-9]{8}$'
+      pattern: '^-?[0-9]+\.[0-9]{8,10}$'
     DecimalParameter:
-      description: A number with at most eight decimals.
+      description: A number with at most eight decimals, or a price with at most ten.
       type: string
-      pattern: '^[0-9]{1,20}(\.[0-9]{1,8})?$'
+      pattern: '^[0-9]{1,20}(\.[0-9]{1,10})?$'
     Time:
       description: Milliseconds since 1970, UTC. Responses use microseconds if X-MBX-TIME-UNIT requests them. Requests may also use microseconds.
       type: integer

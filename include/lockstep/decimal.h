@@ -1,6 +1,6 @@
 // An exact decimal number, for prices, quantities and amounts.
 //
-// Shape: units × 10^-scale, with 64-bit units and a scale from 0 to 8. Nothing is ever rounded.
+// Shape: units × 10^-scale, with 64-bit units and a scale from 0 to 10. Nothing is ever rounded.
 // Text that is not such a number gives an invalid Decimal; the client rejects a request that
 // contains one, and names the field.
 // Threads: any; this is a value.
@@ -16,7 +16,7 @@ namespace lockstep::sdk {
 
 class Decimal {
  public:
-  static constexpr int kMaxScale = 8;
+  static constexpr int kMaxScale = 10;
 
   constexpr Decimal() = default;  // 0; in optional fields: not set
   constexpr Decimal(std::int64_t units, int scale)

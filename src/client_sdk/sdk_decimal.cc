@@ -15,15 +15,20 @@
 namespace lockstep::sdk {
 namespace {
 
-static_assert(Decimal::kMaxScale == limits::kMaxScale);
+static_assert(Decimal::kMaxScale == limits::kMaxPriceScale);
 
 }  // namespace
 
 Decimal::Decimal(std::string_view text) {
   const std::size_t point = text.find('.');
   const std::size_t decimals = point == std::string_view::npos ? 0 : text.size() - point - 1;
-  const int scale = static_cast<int>(std::min<std::size_t>(decimals, kMaxScale));
-  scale_ = ParseDecimal(text, scale, units_) == DecimalError::kNone ? scale : kInvalid;
+  // Zeros beyond the eighth decimal would only take range away.
+  int scale = static_cast<int>(std::min<std::size_t>(decimals, kTextDecimals));
+  DecimalError error = ParseDecimal(text, scale, units_);
+  while (error == DecimalError::kTooPrecise && scale < kMaxScale) {
+    error = ParseDecimal(text, ++scale, units_);
+  }
+  scale_ = error == DecimalError::kNone ? scale : kInvalid;
 }
 
 std::optional<std::int64_t> Decimal::UnitsAt(int scale) const {
@@ -49,9 +54,8 @@ std::string Decimal::ToString() const {
     return "invalid";
   }
   std::string text = DecimalText(units_, scale_);
-  // The text has eight decimals: trim the extra ones.
-  text.resize(text.size() - static_cast<std::size_t>(kTextDecimals - scale_) -
-              (scale_ == 0 ? 1U : 0U));
+  // The text has at least eight decimals: trim the extra ones.
+  text.resize(text.find('.') + static_cast<std::size_t>(scale_ == 0 ? 0 : scale_ + 1));
   return text;
 }
 

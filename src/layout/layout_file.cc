@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/limits.h"
 #include "base/status.h"
 #include "layout/layout.h"
 #include "layout/market_terms.h"
@@ -208,14 +209,14 @@ Status ReadContract(const TableReader& table, PlannedMarket& market, Layout& lay
 
 Status ReadMarket(const TableReader& table, Layout& layout) {
   table.Require({"base", "quote", "price_scale", "quantity_scale"});
-  const auto scale = [&](std::string_view name) {
-    return static_cast<std::uint64_t>(table.Number(name, 0, kNewAssetScale));
+  const auto scale = [&](std::string_view name, int max_scale) {
+    return static_cast<std::uint64_t>(table.Number(name, 0, max_scale));
   };
   PlannedMarket market{
       .terms = {.base = table.Text("base"),
                 .quote = table.Text("quote"),
-                .price_scale = scale("price_scale"),
-                .quantity_scale = scale("quantity_scale"),
+                .price_scale = scale("price_scale", limits::kMaxPriceScale),
+                .quantity_scale = scale("quantity_scale", kNewAssetScale),
                 .min_notional = table.Decimal("min_notional", "0"),
                 .maker_fee = table.Decimal("maker_fee", "0"),
                 .taker_fee = table.Decimal("taker_fee", "0")},

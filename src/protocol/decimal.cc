@@ -28,14 +28,14 @@ bool Accumulate(std::uint64_t& magnitude, char digit) {
 }  // namespace
 
 void AppendDecimal(std::string& out, std::int64_t units, int scale) {
-  LOCKSTEP_ASSERT(scale >= 0 && scale <= limits::kMaxScale);
+  LOCKSTEP_ASSERT(scale >= 0 && scale <= limits::kMaxPriceScale);
   std::uint64_t magnitude = static_cast<std::uint64_t>(units);
   if (units < 0) {
     out.push_back('-');
     magnitude = ~magnitude + 1;
   }
   // The digits go between zeros, and then the point is inserted. That needs no slow division.
-  constexpr std::size_t kDecimals = kTextDecimals;
+  constexpr std::size_t kDecimals = limits::kMaxPriceScale;
   constexpr std::size_t kMaxDigits = 20;
   std::array<char, 48> text{};
   text.fill('0');
@@ -44,7 +44,7 @@ void AppendDecimal(std::string& out, std::int64_t units, int scale) {
   std::memmove(point + 1, point, kDecimals);
   *point = '.';
   const char* const first = std::min(digits, point - 1);
-  out.append(first, static_cast<std::size_t>(point - first) + 1 + kDecimals);
+  out.append(first, static_cast<std::size_t>(point - first + 1 + std::max(scale, kTextDecimals)));
 }
 
 std::string DecimalText(std::int64_t units, int scale) {

@@ -8,13 +8,19 @@
 namespace lockstep {
 namespace {
 
-TEST(DecimalTest, AlwaysWritesEightDecimals) {
+TEST(DecimalTest, WritesEightDecimals) {
   EXPECT_EQ(DecimalText(0, 8), "0.00000000");
   EXPECT_EQ(DecimalText(150, 2), "1.50000000");
   EXPECT_EQ(DecimalText(7, 0), "7.00000000");
   EXPECT_EQ(DecimalText(-1, 8), "-0.00000001");
   EXPECT_EQ(DecimalText(INT64_MAX, 8), "92233720368.54775807");
   EXPECT_EQ(DecimalText(INT64_MIN, 0), "-9223372036854775808.00000000");
+}
+
+TEST(DecimalTest, AFinePriceKeepsAllItsDecimals) {
+  EXPECT_EQ(DecimalText(0, 9), "0.000000000");
+  EXPECT_EQ(DecimalText(-1, 10), "-0.0000000001");
+  EXPECT_EQ(DecimalText(INT64_MAX, 10), "922337203.6854775807");
 }
 
 TEST(DecimalTest, ParsesExactly) {

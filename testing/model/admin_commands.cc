@@ -1,12 +1,23 @@
 // docs/matching.md §7.
 #include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/limits.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "protocol/symbol_limits.h"
+#include "testing/model/arithmetic.h"
 #include "testing/model/contracts.h"
 #include "testing/model/custody.h"
+#include "testing/model/event_writer.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 
@@ -143,9 +154,10 @@ void ModelEngine::CreateSymbol(std::span<const std::byte> command) {
   const int base_scale = assets_.at(codec.baseAsset()).scale;
   const int quote_scale = assets_.at(codec.quoteAsset()).scale;
   const Filters filters = ReadFilters(codec.filters(), command, rules_);
+  const int max_price_scale = rules_ >= 9 ? 10 : 8;
   if (codec.baseAsset() == codec.quoteAsset() || codec.quantityScale() > base_scale ||
-      codec.priceScale() > limits::kMaxScale ||
-      codec.priceScale() + codec.quantityScale() > quote_scale + 8 ||
+      codec.priceScale() > max_price_scale ||
+      codec.priceScale() + codec.quantityScale() > quote_scale + max_price_scale ||
       !AreValidRules(filters, codec.makerFeePpm(), codec.takerFeePpm()) ||
       !IsTradingStatus(codec.statusRaw(), rules_)) {
     return Reject(INVALID_DEFINITION);

@@ -1,6 +1,13 @@
 #include "engine/checks/definition_checks.h"
 
 #include <algorithm>
+#include <cstdint>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/engine_state.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -34,9 +41,11 @@ bool AreValidSymbolRules(const Filters& filters, const FeeRates& fees) {
 bool IsValidSymbol(const EngineState& state, const SymbolRecord& record) {
   const std::uint8_t base_scale = state.assets[record.base_asset].scale;
   const std::uint8_t quote_scale = state.assets[record.quote_asset].scale;
+  const int max_scale =
+      state.rules() >= kRulesOfFineTicks ? limits::kMaxPriceScale : limits::kMaxScale;
   return IsValidPaddedName(record.name) && record.base_asset != record.quote_asset &&
-         record.quantity_scale <= base_scale && record.price_scale <= limits::kMaxScale &&
-         record.price_scale + record.quantity_scale <= quote_scale + limits::kMaxScale &&
+         record.quantity_scale <= base_scale && record.price_scale <= max_scale &&
+         record.price_scale + record.quantity_scale <= quote_scale + max_scale &&
          IsKnownTradingStatus(state.rules(), record.status) &&
          AreValidSymbolRules(record.filters, {record.maker_fee_ppm, record.taker_fee_ppm});
 }

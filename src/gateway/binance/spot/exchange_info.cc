@@ -1,20 +1,34 @@
 #include "gateway/binance/spot/exchange_info.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/enum_names.h"
+#include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/market_json.h"
+#include "gateway/binance/common/symbol_texts.h"
 #include "gateway/rate_limit/rate_limit_json.h"
+#include "net/io_thread.h"
+#include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
 #include "protocol/order_attributes.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
+#include "protocol/text/exchange_info_parts.h"
 #include "protocol/text/json_writer.h"
+#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {
@@ -125,8 +139,10 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, const ReferenceData
   json.Field("baseAsset", base);
   json.Field("baseAssetPrecision", kTextDecimals);
   json.Field("quoteAsset", quote);
-  json.Field("quotePrecision", kTextDecimals);
-  json.Field("quoteAssetPrecision", kTextDecimals);
+  // Some clients round prices to these precisions.
+  const int price_decimals = std::max(kTextDecimals, symbol.price_scale);
+  json.Field("quotePrecision", price_decimals);
+  json.Field("quoteAssetPrecision", price_decimals);
   json.Field("baseCommissionPrecision", kTextDecimals);
   json.Field("quoteCommissionPrecision", kTextDecimals);
   if (symbol.status == sbe::TradingStatus::POST_ONLY) {
