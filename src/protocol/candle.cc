@@ -4,7 +4,11 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
 
+#include "base/int128.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -91,11 +95,11 @@ void Candle::Add(std::int64_t price_ticks, std::int64_t quantity_lots, bool take
   high = std::max(high, price_ticks);
   low = std::min(low, price_ticks);
   close = price_ticks;
-  volume += quantity_lots;
+  volume = SumOfVolumes(volume, quantity_lots);
   const Int128 quote = Int128{price_ticks} * quantity_lots;
   quote_volume += quote;
   if (taker_is_buyer) {
-    taker_buy_volume += quantity_lots;
+    taker_buy_volume = SumOfVolumes(taker_buy_volume, quantity_lots);
     taker_buy_quote_volume += quote;
   }
   ++trade_count;
@@ -115,9 +119,9 @@ void Candle::Merge(const Candle& later) {
   high = std::max(high, later.high);
   low = std::min(low, later.low);
   close = later.close;
-  volume += later.volume;
+  volume = SumOfVolumes(volume, later.volume);
   quote_volume += later.quote_volume;
-  taker_buy_volume += later.taker_buy_volume;
+  taker_buy_volume = SumOfVolumes(taker_buy_volume, later.taker_buy_volume);
   taker_buy_quote_volume += later.taker_buy_quote_volume;
   trade_count += later.trade_count;
   last_trade_id = later.last_trade_id;

@@ -39,6 +39,14 @@ inline constexpr int kCandleIntervals = 16;
 // Start of the candle after the one that begins at `open_ns`.
 [[nodiscard]] std::int64_t NextCandleOpenNs(CandleInterval interval, std::int64_t open_ns);
 
+// A volume in lots stops at this value. The same funds can be traded again and again, so no
+// balance bounds a volume.
+inline constexpr std::int64_t kMaxVolume = INT64_MAX;
+[[nodiscard]] constexpr std::int64_t SumOfVolumes(std::int64_t one, std::int64_t other) {
+  std::int64_t sum = 0;
+  return __builtin_add_overflow(one, other, &sum) ? kMaxVolume : sum;
+}
+
 // The trades of one interval. Prices are in ticks, base volumes in lots. Quote volumes are in units
 // of 10^-(price_scale + quantity_scale) of the quote asset; 128 bits are enough for any number of
 // trades.

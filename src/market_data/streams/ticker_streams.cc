@@ -1,15 +1,22 @@
 #include "market_data/streams/ticker_streams.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "market_data/stream_feed.h"
+#include "market_data/stream_name.h"
 #include "market_data/streams/book_streams.h"
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
+#include "market_data/streams/market/ticker_statistics.h"
 #include "market_data/streams/market/ticker_window.h"
+#include "market_data/streams/stream.h"
 #include "market_data/streams/stream_outbox.h"
-#include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
@@ -48,7 +55,7 @@ void AppendChange(std::string& out, const SymbolText& text, const TickerStatisti
   out += R"(,"P":)";
   AppendThousandths(out, statistics.change_thousandths_percent);
   out += R"(,"w":)";
-  AppendWideDecimal(out, statistics.average, kTextDecimals);
+  text.AppendAverage(out, statistics.average);
 }
 
 // Writes the window's times and trade ids.
@@ -248,7 +255,7 @@ void AveragePriceStream::Append(std::string& out, const AveragePrice& average) c
   out += R"(,"s":)";
   market_.text().AppendName(out);
   out += R"(,"i":"5m","w":)";
-  AppendWideDecimal(out, average.price, kTextDecimals);
+  market_.text().AppendAverage(out, average.price);
   out += R"(,"T":)";
   AppendMs(out, average.last_trade_ns);
   out += '}';

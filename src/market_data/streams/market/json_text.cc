@@ -2,10 +2,16 @@
 
 #include <array>
 #include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
 
 #include "base/assert.h"
+#include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
 #include "protocol/decimal.h"
 
@@ -31,7 +37,7 @@ void AppendInteger(std::string& out, std::int64_t value) { AppendNumber(out, val
 void AppendInteger(std::string& out, std::uint64_t value) { AppendNumber(out, value); }
 
 void AppendWideDecimal(std::string& out, Int128 units, int scale) {
-  LOCKSTEP_ASSERT(scale >= 0 && scale <= 2 * limits::kMaxScale);
+  LOCKSTEP_ASSERT(scale >= 0 && scale <= limits::kMaxPriceScale + limits::kMaxScale);
   out.push_back('"');
   if (units < 0) {
     out.push_back('-');
@@ -78,6 +84,14 @@ void AppendThousandths(std::string& out, std::int64_t value) {
 
 void SymbolText::AppendPrice(std::string& out, std::int64_t price_ticks) const {
   AppendQuotedDecimal(out, price_ticks, price_scale_);
+}
+
+void SymbolText::AppendAverage(std::string& out, Int128 average) const {
+  if (price_scale_ > kTextDecimals) {
+    AppendPrice(out, static_cast<std::int64_t>(average));
+  } else {
+    AppendWideDecimal(out, average, kTextDecimals);
+  }
 }
 
 void SymbolText::AppendQuantity(std::string& out, std::int64_t quantity_lots) const {

@@ -27,7 +27,7 @@ inline void AppendUs(std::string& out, std::int64_t time_ns) {
 inline void AppendBool(std::string& out, bool value) { out += value ? "true" : "false"; }
 
 // Appends `units` of 10^-scale in quotes, as "1.50000000", and truncates further decimals. `scale`
-// ranges from 0 to 2 × limits::kMaxScale.
+// ranges from 0 to limits::kMaxPriceScale + limits::kMaxScale.
 void AppendWideDecimal(std::string& out, Int128 units, int scale);
 
 // Appends thousandths in quotes, as "-0.740".
@@ -46,6 +46,8 @@ class SymbolText {
   // These write their value in quotes.
   void AppendName(std::string& out) const { out += name_; }
   void AppendPrice(std::string& out, std::int64_t price_ticks) const;
+  // `average` is a result of AveragePriceOf.
+  void AppendAverage(std::string& out, Int128 average) const;
   void AppendQuantity(std::string& out, std::int64_t quantity_lots) const;
   // `quote` is in units of price × quantity, like Candle's quote volumes.
   void AppendQuote(std::string& out, Int128 quote) const;

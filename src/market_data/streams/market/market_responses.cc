@@ -1,11 +1,17 @@
 #include "market_data/streams/market/market_responses.h"
 
+#include <cstdint>
+#include <span>
+#include <string>
+
 #include "market_data/price_levels.h"
+#include "market_data/stream_feed.h"
 #include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/market/ticker_json.h"
+#include "market_data/streams/market/ticker_statistics.h"
 #include "market_data/streams/market/ticker_window.h"
 #include "market_data/symbol_book.h"
-#include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
@@ -84,7 +90,7 @@ class ResponseWriter {
     out_ += R"({"mins":)";
     AppendInteger(out_, std::int64_t{TickerWindow::kAverageMinutes});
     out_ += R"(,"price":)";
-    AppendWideDecimal(out_, average.price, kTextDecimals);
+    market_.text().AppendAverage(out_, average.price);
     json_.Time(R"(,"closeTime":)", average.last_trade_ns);
     out_ += '}';
   }

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
+#include "market_data/streams/market/market_seed.h"
+#include "market_data/streams/market/ticker_statistics.h"
 #include "protocol/candle.h"
 
 namespace lockstep {
@@ -71,9 +74,8 @@ AveragePrice SymbolMarket::Average(std::int64_t wall_ns) const {
   const std::int64_t now_ns = std::max(wall_ns, last_.time_ns);
   const TickerWindow::Average average =
       window_.AverageAt(now_ns, candles_.Present(CandleInterval::k1m));
-  const int scale = text_.price_scale();
-  return {.price = average.volume > 0 ? AveragePriceOf(average.quote_volume, average.volume, scale)
-                                      : AveragePriceOf(last_.price_ticks, 1, scale),
+  return {.price = AveragePriceOf(average.quote_volume, average.volume, last_.price_ticks,
+                                  text_.price_scale()),
           .last_trade_ns = last_.time_ns,
           .next_change_ns = average.next_change_ns};
 }

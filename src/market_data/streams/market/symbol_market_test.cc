@@ -180,6 +180,28 @@ TEST(SymbolMarket, PercentIsRoundedHalfAwayFromZero) {
   }
 }
 
+// These trades add up to 2^64 lots, which would wrap around to a volume of 0.
+TEST(SymbolMarket, AVolumeStopsAtItsCeilingAndRecoversWhenTheTradesLeaveTheWindow) {
+  for (const std::int64_t pause_ns : {std::int64_t{0}, kMinute}) {
+    SymbolBook book;
+    SymbolMarket market(book);
+    market.SetText(SymbolText("X", 10, 8));
+    std::int64_t now_ns = kStartNs;
+    for (std::uint64_t id = 1; id <= 8; ++id) {
+      now_ns += pause_ns;
+      Feed(market, {.trade_id = id,
+                    .price_ticks = 7,
+                    .quantity_lots = std::int64_t{1} << 61U,
+                    .time_ns = now_ns});
+    }
+    EXPECT_EQ(market.Statistics(now_ns).volume, kMaxVolume);
+    EXPECT_TRUE(market.Statistics(now_ns).average == 7 && market.Average(now_ns).price == 7);
+    now_ns += 2 * kDay;
+    Feed(market, {.trade_id = 9, .price_ticks = 7, .quantity_lots = 5, .time_ns = now_ns});
+    EXPECT_EQ(market.Statistics(now_ns).volume, 5);
+  }
+}
+
 // The seed that history would provide after `trades`.
 SymbolSeed SeedOf(const std::vector<TradeTick>& trades) {
   SymbolSeed seed;

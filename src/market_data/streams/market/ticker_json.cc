@@ -1,6 +1,9 @@
 #include "market_data/streams/market/ticker_json.h"
 
-#include "protocol/decimal.h"
+#include <cstdint>
+
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/ticker_statistics.h"
 
 namespace lockstep {
 
@@ -33,7 +36,7 @@ void TickerJson::Change(const TickerStatistics& statistics) {
   out_ += R"(,"priceChangePercent":)";
   AppendThousandths(out_, statistics.change_thousandths_percent);
   out_ += R"(,"weightedAvgPrice":)";
-  AppendWideDecimal(out_, statistics.average, kTextDecimals);
+  symbol_.AppendAverage(out_, statistics.average);
 }
 
 void TickerJson::Range(const TickerStatistics& statistics) {

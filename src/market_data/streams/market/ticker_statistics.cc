@@ -1,5 +1,10 @@
 #include "market_data/streams/market/ticker_statistics.h"
 
+#include <algorithm>
+#include <cstdint>
+
+#include "base/int128.h"
+#include "protocol/candle.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {
@@ -23,9 +28,13 @@ std::int64_t PercentOf(std::int64_t change, std::int64_t open) {
 
 }  // namespace
 
-Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, int price_scale) {
+Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, std::int64_t last_price_ticks,
+                      int price_scale) {
+  const int more_places = std::max(kTextDecimals - price_scale, 0);
+  if (volume <= 0 || volume == kMaxVolume) {
+    return TimesPowerOfTen(last_price_ticks, more_places);
+  }
   // Whole ticks and the remainder are computed separately, so that nothing overflows 128 bits.
-  const int more_places = kTextDecimals - price_scale;
   return TimesPowerOfTen(quote_volume / volume, more_places) +
          TimesPowerOfTen(quote_volume % volume, more_places) / volume;
 }
@@ -33,7 +42,7 @@ Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, int price_scale)
 void TickerStatistics::Compare(int price_scale) {
   change = last - open;
   change_thousandths_percent = PercentOf(change, open);
-  average = AveragePriceOf(quote_volume, volume, price_scale);
+  average = AveragePriceOf(quote_volume, volume, last, price_scale);
 }
 
 }  // namespace lockstep

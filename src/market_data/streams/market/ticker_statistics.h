@@ -17,7 +17,7 @@ struct TickerStatistics {
   std::int64_t change = 0;                      // last - open
   std::int64_t change_thousandths_percent = 0;  // of open, rounded half away from zero
   std::int64_t previous_close = 0;              // the last price before the window; 0: none
-  Int128 average = 0;                           // quote volume / volume, in 10^-8, truncated
+  Int128 average = 0;                           // see AveragePriceOf
   std::int64_t volume = 0;
   Int128 quote_volume = 0;
   std::int64_t first_trade_id = -1;
@@ -48,7 +48,9 @@ struct TickerStatistics {
   void Compare(int price_scale);
 };
 
-// Returns quote volume / volume in 10^-8, truncated. Requires a non-zero volume.
-[[nodiscard]] Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, int price_scale);
+// Returns quote volume / volume, truncated to 10^-8, or to ticks if those are finer. Returns the last
+// price if the volume is 0 or has reached kMaxVolume.
+[[nodiscard]] Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume,
+                                    std::int64_t last_price_ticks, int price_scale);
 
 }  // namespace lockstep

@@ -1,7 +1,13 @@
 #include "market_data/streams/market/ticker_window.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <deque>
 #include <functional>
+
+#include "base/int128.h"
+#include "base/time_units.h"
+#include "protocol/candle.h"
 
 namespace lockstep {
 namespace {
@@ -63,7 +69,7 @@ TickerWindow::Totals TickerWindow::TotalsAt(std::int64_t now_ns, const Candle& p
     totals.open = minutes_.front().open;
     totals.high = highs_.front().price_ticks;
     totals.low = lows_.front().price_ticks;
-    totals.volume = volume_;
+    totals.volume = static_cast<std::int64_t>(std::min<Int128>(volume_, kMaxVolume));
     totals.quote_volume = quote_volume_;
     totals.trade_count = trade_count_;
     totals.first_trade_id = minutes_.front().first_trade_id;
@@ -86,7 +92,7 @@ TickerWindow::Totals TickerWindow::TotalsAt(std::int64_t now_ns, const Candle& p
   }
   totals.high = std::max(totals.high, present.high);
   totals.low = std::min(totals.low, present.low);
-  totals.volume += present.volume;
+  totals.volume = SumOfVolumes(totals.volume, present.volume);
   totals.quote_volume += present.quote_volume;
   totals.trade_count += present.trade_count;
   totals.last_trade_id = present.last_trade_id;
@@ -105,7 +111,7 @@ TickerWindow::Totals TickerWindow::RecentTotalsAt(std::int64_t now_ns, const Can
     }
     totals.high = std::max(totals.high, minute.high);
     totals.low = std::min(totals.low, minute.low);
-    totals.volume += minute.volume;
+    totals.volume = SumOfVolumes(totals.volume, minute.volume);
     totals.quote_volume += minute.quote_volume;
     totals.trade_count += minute.trade_count;
     totals.last_trade_id = minute.last_trade_id;
@@ -123,7 +129,7 @@ TickerWindow::Average TickerWindow::AverageAt(std::int64_t now_ns, const Candle&
   const std::int64_t start_ns = StartNs(now_ns, kBefore);
   Average average;
   const auto take = [&](const Candle& minute) {
-    average.volume += minute.volume;
+    average.volume = SumOfVolumes(average.volume, minute.volume);
     average.quote_volume += minute.quote_volume;
     // The minutes are visited newest first, so the oldest minute's value wins.
     average.next_change_ns = LeavesAt(minute, kBefore);

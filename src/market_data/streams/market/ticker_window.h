@@ -70,7 +70,7 @@ class TickerWindow {
   std::deque<Candle> minutes_;
   std::deque<Extreme> highs_;
   std::deque<Extreme> lows_;
-  std::int64_t volume_ = 0;
+  Int128 volume_ = 0;
   Int128 quote_volume_ = 0;
   std::uint64_t trade_count_ = 0;
   std::int64_t previous_close_ = 0;
