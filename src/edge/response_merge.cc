@@ -1,5 +1,6 @@
 #include "edge/response_merge.h"
 
+#include <fmt/format.h>
 #include <rapidjson/document.h>
 
 #include <algorithm>
@@ -10,6 +11,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/int128.h"
+#include "base/power_of_ten.h"
 #include "gateway/api/endpoint.h"
 #include "protocol/decimal.h"
 #include "protocol/text/json_reader.h"
@@ -34,17 +37,20 @@ Json* GetMember(Json& object, const char* name) {
   return const_cast<Json*>(FindJsonMember(object, name));
 }
 
-std::int64_t ReadUnits(const Json& balance, const char* name) {
-  std::int64_t units = 0;
-  if (const Json* const text = FindJsonMember(balance, name); text != nullptr && text->IsString()) {
-    static_cast<void>(ParseDecimal(JsonStringView(*text), kTextDecimals, units));
-  }
-  return units;
+// Returns units of 10^-8. An asset with few decimals can have more of them than 64 bits hold.
+Int128 ReadUnits(const Json& balance, const char* name) {
+  const std::string_view text = FindJsonString(balance, name);
+  const std::size_t point = std::min(text.find('.'), text.size());
+  std::int64_t whole = 0;
+  std::int64_t fraction = 0;
+  static_cast<void>(ParseDecimal(text.substr(0, point), 0, whole));
+  static_cast<void>(ParseDecimal(text.substr(point), kTextDecimals, fraction));
+  return Int128{whole} * PowerOfTen(kTextDecimals) + (text.starts_with('-') ? -fraction : fraction);
 }
 
 struct Amounts {
-  std::int64_t free = 0;
-  std::int64_t locked = 0;
+  Int128 free = 0;
+  Int128 locked = 0;
 };
 
 void AddBalances(const Json& account, std::map<std::string, Amounts>& into) {
@@ -62,9 +68,11 @@ void AddBalances(const Json& account, std::map<std::string, Amounts>& into) {
   }
 }
 
-Json ToDecimal(std::int64_t units, rapidjson::Document::AllocatorType& allocator) {
-  std::string text;
-  AppendDecimal(text, units, kTextDecimals);
+Json ToDecimal(Int128 units, rapidjson::Document::AllocatorType& allocator) {
+  constexpr std::int64_t kOne = PowerOfTen(kTextDecimals);
+  const Int128 magnitude = units < 0 ? -units : units;
+  const std::string text = fmt::format("{}{}.{:08}", units < 0 ? "-" : "", magnitude / kOne,
+                                       static_cast<std::int64_t>(magnitude % kOne));
   return Json(text.c_str(), static_cast<rapidjson::SizeType>(text.size()), allocator);
 }
 

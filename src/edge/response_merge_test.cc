@@ -40,6 +40,14 @@ TEST(ResponseMerge, SumsUserAssets) {
             R"({"asset":"USDT","free":"3.50000000","locked":"1.50000000","freeze":"0"}])");
 }
 
+TEST(ResponseMerge, SumsTheLargestBalancesOfAnAssetWithFewDecimals) {
+  const std::string account =
+      R"({"balances":[{"asset":"SHIB","free":"4611686018427387903.00000000","locked":"99999999999.75"}]})";
+  EXPECT_EQ(MergeAccounts({account, account, account}),
+            R"({"balances":[{"asset":"SHIB","free":"13835058055282163709.00000000",)"
+            R"("locked":"299999999999.25000000"}]})");
+}
+
 TEST(ResponseMerge, CombinesSymbolsOfAllClusters) {
   EXPECT_EQ(MergeExchangeInfo({R"({"timezone":"UTC","symbols":[{"symbol":"A"}]})",
                                R"({"timezone":"UTC","symbols":[{"symbol":"B"}]})"}),
