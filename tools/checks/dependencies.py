@@ -14,6 +14,7 @@ LIBRARIES = {
     "pages": "net",
     "protocol": "",
     "engine": "protocol",
+    "scales": "protocol",
     "sequencer": "protocol",
     "sequencer/journal": "protocol sequencer",
     "sequencer/aeron": "protocol sequencer",
@@ -49,7 +50,7 @@ LIBRARIES = {
     "gateway/fix/durable": "protocol history gateway gateway/fix/codec gateway/fix/session gateway/fix/standard",
     "gateway/fix/server": "net protocol auth market_data gateway gateway/fix/codec gateway/fix/session gateway/fix/plain gateway/fix/market "
                           "gateway/fix/binance gateway/fix/durable",
-    "gateway/admin": "net protocol auth audit history reconciliation routing gateway gateway/api gateway/ledger",
+    "gateway/admin": "net protocol scales auth audit history reconciliation routing gateway gateway/api gateway/ledger",
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
     "relay": "net protocol routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
@@ -66,7 +67,7 @@ LIBRARIES = {
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
     "layout": "net net/web protocol auth routing backup node",
-    "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
+    "apps": "net net/web protocol engine scales sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
             "auth_service backup log_replay planning tables traffic feeder importer demo liabilities liabilities/cut reconciliation coordinator node layout",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
@@ -85,7 +86,7 @@ LAYERS = {
     "client": ". rest",
     "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
-    "gateway/admin": "witness|actions imports .",
+    "gateway/admin": "witness|actions ceilings|imports .",
     "auth_service": "credentials . operators http",
     "coordinator": "map|procedures .",
     "traffic": ". replay",
