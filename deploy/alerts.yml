@@ -318,6 +318,21 @@ groups:
           summary: "{{ $labels.instance }} will reach its limit on {{ $labels.pool }} within three days at the growth rate of the last six hours."
           runbook: "Raise the setting in [engine] and restart."
           docs: docs/capacity.md#resize-a-pool
+      # One cluster's ceiling binds all: funds from every cluster may gather on one, as they do for withdrawals.
+      - alert: LockstepAssetFills
+        expr: sum by (asset) (max by (cluster, asset) (lockstep_asset_ceiling_ratio)) > 0.5
+        labels: {severity: ticket}
+        annotations:
+          summary: "All accounts together hold {{ $value | humanizePercentage }} of the ceiling of {{ $labels.asset }}, which cannot be raised."
+          runbook: "Unless the asset's supply is below its ceiling, list a successor with fewer decimals, and move the balances to it."
+          docs: docs/scales.md#when-an-asset-nears-its-ceiling
+      - alert: LockstepAssetNearlyFull
+        expr: sum by (asset) (max by (cluster, asset) (lockstep_asset_ceiling_ratio)) > 0.9
+        labels: {severity: page}
+        annotations:
+          summary: "All accounts together hold {{ $value | humanizePercentage }} of the ceiling of {{ $labels.asset }}; at the ceiling, deposits are rejected."
+          runbook: "Suspend the asset's deposits, so that no customer sends funds that cannot be credited. Then list a successor with fewer decimals."
+          docs: docs/scales.md#when-an-asset-nears-its-ceiling
       - alert: LockstepSocketBuffers
         expr: lockstep_cluster_socket_buffer_bytes < 2097152
         labels: {severity: ticket}

@@ -22,9 +22,19 @@ paths:
           schema: {type: string}
         - name: scale
           in: query
-          required: true
-          description: 'Decimals, 0 to 8'
+          description: 'Decimals, 0 to 8. Required without supply and usdPrice, from which it is proposed (docs/scales.md)'
           schema: {type: integer, format: int64, minimum: 0}
+        - name: supply
+          in: query
+          description: The most that the exchange could ever hold, in whole units
+          schema: {$ref: '#/components/schemas/Estimate'}
+        - name: usdPrice
+          in: query
+          schema: {$ref: '#/components/schemas/Estimate'}
+        - name: stepSize
+          in: query
+          description: The finest step size of the asset's markets
+          schema: {$ref: '#/components/schemas/Decimal'}
         - name: assetId
           in: query
           schema: {type: integer, format: int64, minimum: 0}
@@ -79,13 +89,17 @@ paths:
           in: query
           required: true
           schema: {type: string}
+        - name: price
+          in: query
+          description: A rough price in the quote asset, which the scales must suit
+          schema: {$ref: '#/components/schemas/Estimate'}
         - name: priceScale
           in: query
-          required: true
+          description: 'Decimals, 0 to 10. Required without tickSize and price, from which it is proposed (docs/scales.md)'
           schema: {type: integer, format: int64, minimum: 0}
         - name: quantityScale
           in: query
-          required: true
+          description: Required without stepSize and price, from which it is proposed
           schema: {type: integer, format: int64, minimum: 0}
         - name: status
           in: query
@@ -737,6 +751,81 @@ paths:
               schema: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/preview/asset:
+    get:
+      summary: The scale and the ceilings that POST /admin/v1/asset would set, or those of an existing asset
+      parameters:
+        - {name: asset, in: query, required: true, schema: {type: string}}
+        - {name: scale, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: supply, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: usdPrice, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: stepSize, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: assetId, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: What would be created
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AssetPreview'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/preview/symbol:
+    get:
+      summary: The scales, filters and ceilings that POST /admin/v1/symbol would set
+      parameters:
+        - {name: symbol, in: query, required: true, schema: {type: string}}
+        - {name: baseAsset, in: query, required: true, schema: {type: string}}
+        - {name: quoteAsset, in: query, required: true, schema: {type: string}}
+        - {name: price, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: priceScale, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: quantityScale, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: status, in: query, schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}}
+        - {name: symbolId, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: tickSize, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: stepSize, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNumOrders, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumAlgoOrders, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumIcebergOrders, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumOrderLists, in: query, schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxPosition, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: priceRange, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: makerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: baseScale, in: query, description: The scale of a base asset that does not exist yet, schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: quoteScale, in: query, description: The scale of a quote asset that does not exist yet, schema: {type: integer, minimum: 0, maximum: 8}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: What would be created
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SymbolPreview'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/audit:
@@ -1960,6 +2049,7 @@ components:
           schema: {$ref: '#/components/schemas/Error'}
   schemas:
     Decimal: {type: string, pattern: '^-?[0-9]{1,20}(\.[0-9]{1,20})?$', examples: ['0.00100000']}
+    Estimate: {type: string, description: A positive number that may have an exponent, examples: ['21000000', '5.9e14']}
     Error:
       type: object
       additionalProperties: false
@@ -1976,6 +2066,23 @@ components:
         assetId: {type: integer}
         scale: {type: integer}
         formerNames: {type: array, items: {type: string}, description: Oldest first. Only a renamed asset has them}
+    AssetPreview:
+      type: object
+      additionalProperties: false
+      required: [asset, assetId, scale, exists, ceilings]
+      properties:
+        asset: {type: string}
+        assetId: {type: integer}
+        scale: {type: integer}
+        exists: {type: boolean}
+        ceilings:
+          type: object
+          additionalProperties: false
+          required: [minAmount, maxTotal]
+          properties:
+            minAmount: {$ref: '#/components/schemas/Decimal'}
+            maxTotal: {$ref: '#/components/schemas/Decimal'}
+            maxTotalUsd: {type: string, description: Only with usdPrice}
     AssetAct:
       type: object
       additionalProperties: false
@@ -2033,6 +2140,50 @@ components:
         maxNumIcebergOrders: {type: integer}
         maxNumOrderLists: {type: integer}
         maxPosition: {$ref: '#/components/schemas/Decimal'}
+    SymbolPreview:
+      type: object
+      additionalProperties: false
+      required: [ceilings, roundsNotional, symbol, symbolId, status, baseAsset, quoteAsset, priceScale, quantityScale, makerFee, takerFee, tickSize, minPrice, maxPrice, stepSize, minQty, maxQty, minNotional, maxNotional, bidMultiplierUp, bidMultiplierDown, askMultiplierUp, askMultiplierDown, maxNumOrders, priceRange, maxNumAlgoOrders, maxNumIcebergOrders, maxNumOrderLists, maxPosition]
+      properties:
+        symbol: {type: string}
+        symbolId: {type: integer}
+        status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
+        baseAsset: {type: string}
+        quoteAsset: {type: string}
+        priceScale: {type: integer}
+        quantityScale: {type: integer}
+        makerFee: {$ref: '#/components/schemas/Decimal'}
+        takerFee: {$ref: '#/components/schemas/Decimal'}
+        tickSize: {$ref: '#/components/schemas/Decimal'}
+        minPrice: {$ref: '#/components/schemas/Decimal'}
+        maxPrice: {$ref: '#/components/schemas/Decimal'}
+        stepSize: {$ref: '#/components/schemas/Decimal'}
+        minQty: {$ref: '#/components/schemas/Decimal'}
+        maxQty: {$ref: '#/components/schemas/Decimal'}
+        minNotional: {$ref: '#/components/schemas/Decimal'}
+        maxNotional: {$ref: '#/components/schemas/Decimal'}
+        bidMultiplierUp: {$ref: '#/components/schemas/Decimal'}
+        bidMultiplierDown: {$ref: '#/components/schemas/Decimal'}
+        askMultiplierUp: {$ref: '#/components/schemas/Decimal'}
+        askMultiplierDown: {$ref: '#/components/schemas/Decimal'}
+        maxNumOrders: {type: integer}
+        priceRange: {$ref: '#/components/schemas/Decimal'}
+        maxNumAlgoOrders: {type: integer}
+        maxNumIcebergOrders: {type: integer}
+        maxNumOrderLists: {type: integer}
+        maxPosition: {$ref: '#/components/schemas/Decimal'}
+        roundsNotional: {type: boolean, description: A fill's notional can have more decimals than the quote asset}
+        ceilings:
+          type: object
+          additionalProperties: false
+          required: [minTickSize, minStepSize, maxPrice, maxQty, maxNotional, maxVolume]
+          properties:
+            minTickSize: {$ref: '#/components/schemas/Decimal'}
+            minStepSize: {$ref: '#/components/schemas/Decimal'}
+            maxPrice: {$ref: '#/components/schemas/Decimal'}
+            maxQty: {$ref: '#/components/schemas/Decimal'}
+            maxNotional: {$ref: '#/components/schemas/Decimal'}
+            maxVolume: {$ref: '#/components/schemas/Decimal'}
     SymbolAct:
       type: object
       additionalProperties: false

@@ -212,7 +212,10 @@ paths:
       summary: Define an asset on all clusters, including those added later
       parameters:
         - {name: asset, in: query, required: true, schema: {type: string}}
-        - {name: scale, in: query, required: true, schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: scale, in: query, description: 'As in openapi-admin.yaml, like the next three', schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: supply, in: query, schema: {type: string}}
+        - {name: usdPrice, in: query, schema: {type: string}}
+        - {name: stepSize, in: query, schema: {type: string}}
         - {name: assetId, in: query, required: true, schema: {type: integer, minimum: 1}}
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'

@@ -90,7 +90,9 @@ ApiResult<std::string> ChooseCluster(const PartitionMap& map, const AdminEndpoin
   if (!map.custody_cluster.empty()) {
     return map.custody_cluster;
   }
-  if (map.clusters.size() == 1) {
+  // All clusters have the same assets.
+  const bool is_any = endpoint.id == AdminEndpointId::kPreviewAsset && !map.clusters.empty();
+  if (map.clusters.size() == 1 || is_any) {
     return map.clusters.front().name;
   }
   return std::unexpected(

@@ -1,15 +1,39 @@
 // Connects an exchange's gateways to its rings and to the paths of its HTTP port, and drains them.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <iterator>
+#include <memory>
+#include <optional>
 #include <utility>
+#include <vector>
 
+#include "base/status.h"
+#include "base/strong_id.h"
 #include "base/time_units.h"
+#include "gateway/admin/admin_gateway.h"
+#include "gateway/admin/demo_funds.h"
+#include "gateway/admin/revocation_handler.h"
+#include "gateway/binance/binance_gateway.h"
 #include "gateway/fix/session/fix_services.h"
+#include "gateway/streams/stream_path.h"
+#include "gateway/streams/stream_session.h"
+#include "gateway/streams/stream_sessions.h"
+#include "history/api/history.h"
+#include "history/api/history_page.h"
+#include "net/handlers_by_loop.h"
+#include "net/io_thread.h"
 #include "net/web/route_table.h"
+#include "net/web/web_server.h"
+#include "net/web_handler.h"
+#include "node/dev/visitor_routes.h"
 #include "node/exchange_process.h"
 #include "node/metrics/gateway_metrics.h"
 #include "node/metrics/web_metrics.h"
 #include "node/services/member_key.h"
+#include "node/services/web_page.h"
+#include "sequencer/members/node_status.h"
 
 namespace lockstep {
 namespace {
@@ -163,6 +187,7 @@ void ExchangeProcess::AddGatewayMetrics() {
   AddOrderMetrics(metrics_, "sbe", sbe_.latencies());
   AddAdminMetrics(metrics_, admin_->counters(), *audit_);
   AddPaymentMetrics(metrics_, admin_->ages());
+  AddCeilingMetrics(metrics_, admin_->ceilings());
   keys_->AddMetrics(metrics_);
   if (membership_ != nullptr) {
     AddClusterMetrics(metrics_, {.cluster = *membership_,

@@ -79,7 +79,7 @@ TEST(AdminRejections, InvalidParameters) {
        Mandatory("quantityScale")},
       {kPost, kSymbol, "symbol=E&baseAsset=BTC&quoteAsset=USDT&priceScale=2&quantityScale=9", 400,
        -1130, Invalid("quantityScale")},
-      {kPost, kSymbol, "symbol=E&baseAsset=BTC&quoteAsset=USDT&priceScale=9&quantityScale=5", 400,
+      {kPost, kSymbol, "symbol=E&baseAsset=BTC&quoteAsset=USDT&priceScale=11&quantityScale=5", 400,
        -1130, Invalid("priceScale")},
       {kPost, kSymbol, eth + "&status=OPEN", 400, -1130, Invalid("status")},
       {kPost, kSymbol, eth + "&tickSize=0.001", 400, -1111,

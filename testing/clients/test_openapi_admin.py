@@ -57,9 +57,13 @@ def venue():
 
 
 def walk_markets(call):
-    call("POST", "asset", asset="SOL", scale=8, assetId=9)
+    asset = {"asset": "SOL", "scale": 8, "assetId": 9, "supply": "6e8", "usdPrice": "150", "stepSize": "0.001"}
+    symbol = {"symbol": "SOLUSDT", "baseAsset": "SOL", "quoteAsset": "USDT", "price": "150", "priceScale": 2, "quantityScale": 3, "symbolId": 7, "status": "HALT"}
+    call("GET", "preview/asset", **asset)
+    call("GET", "preview/symbol", **symbol, baseScale=8, quoteScale=8, **FILTERS, **FEES)
+    call("POST", "asset", **asset)
     call("POST", "asset", 409, asset="SOL", scale=8)
-    call("POST", "symbol", symbol="SOLUSDT", baseAsset="SOL", quoteAsset="USDT", priceScale=2, quantityScale=3, symbolId=7, status="HALT", **FILTERS, **FEES)
+    call("POST", "symbol", **symbol, **FILTERS, **FEES)
     call("POST", "symbol", 404, symbol="NONEUSDT", baseAsset="NONE", quoteAsset="USDT", priceScale=2, quantityScale=3)
     call("PUT", "symbol/status", symbol="SOLUSDT", status="TRADING")
     call("PUT", "symbol/status", symbol="SOLUSDT", status="AUCTION")

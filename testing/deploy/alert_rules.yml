@@ -242,6 +242,20 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 80m, exp_samples: [{labels: '{alertname="LockstepPoolFullSoon"}', value: 1}]}
 
+  - name: LockstepAssetFills adds up clusters, but not the old and the new leader of one
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_asset_ceiling_ratio{instance="a",cluster="A",asset="SHIB"}', values: '0.3x30'}
+      - {series: 'lockstep_asset_ceiling_ratio{instance="b",cluster="A",asset="SHIB"}', values: '0.3x30'}
+      - {series: 'lockstep_asset_ceiling_ratio{instance="c",cluster="B",asset="SHIB"}', values: '0.1x10 0.3x10 0.65x10'}
+      - {series: 'lockstep_asset_ceiling_ratio{instance="c",cluster="B",asset="PEPE"}', values: '0.4x30'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepAssetFills"}', value: 1}]}
+      - expr: *firing
+        eval_time: 24m
+        exp_samples: [{labels: '{alertname="LockstepAssetFills"}', value: 1}, {labels: '{alertname="LockstepAssetNearlyFull"}', value: 1}]
+
   - name: LockstepSocketBuffers
     interval: 1m
     input_series:

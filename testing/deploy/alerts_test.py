@@ -228,6 +228,12 @@ class ExchangeAlerts(Alerts):
 
         self.fires(["LockstepPoolFullSoon", "LockstepPoolFills"], create_assets, restart_with_more)
 
+    def test_an_asset_that_nears_its_ceiling(self):
+        def book(action, number):
+            self.assertEqual(self.small.admin(action, "1", "BTC", "42000000000", "--source", "77", "--number", number)[0], 0)
+
+        self.fires(["LockstepAssetFills", "LockstepAssetNearlyFull"], lambda: book("deposit", "1"), lambda: book("withdraw", "2"))
+
     def test_a_clock_step(self):
         self.fires(["LockstepLogTimeOff"], lambda: self.clock.set_ahead(5), lambda: self.clock.set_ahead(0))
 

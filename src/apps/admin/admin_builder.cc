@@ -6,12 +6,19 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "apps/admin/admin_reads.h"
+#include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
+#include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
+#include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "feeder/utc_time.h"
 #include "net/http_request.h"
 
@@ -118,6 +125,31 @@ void AdminBuilder::Sends(CLI::App& command, RestMethod method, std::string_view 
   Calls(command, [given = arguments_, &command, method, path, view] {
     const AdminVenue venue{.is_coordinator = HasCoordinatorOption(command)};
     return SendAdminRequest(*given, given->http, method, venue.Path(path), view);
+  });
+}
+
+void AdminBuilder::Creates(CLI::App& command, std::string_view path,
+                           std::string_view preview_path) const {
+  const CLI::Option* const dry_run =
+      command.add_flag("--dry-run")
+          ->description("Only show the scales and their ceilings, which can never be changed");
+  Calls(command, [given = arguments_, &command, dry_run, path, preview_path] {
+    const AdminVenue venue{.is_coordinator = HasCoordinatorOption(command)};
+    OperatorClient client(given->http, FindOperatorKey(given->keys));
+    if (dry_run->count() != 0 || !given->json) {
+      const auto preview =
+          client.Send(RestMethod::kGet, venue.Path(preview_path), given->ToRequest());
+      if (dry_run->count() != 0 || !preview) {
+        return PrintAdminResponse(*given, preview, AdminView::kPreview);
+      }
+      // The action reports its own errors, and an older exchange has no previews.
+      if (preview->status == kHttpOk) {
+        std::fputs(AdminText(AdminView::kPreview, preview->body).c_str(), stderr);
+      }
+    }
+    return PrintAdminResponse(*given,
+                              client.Send(RestMethod::kPost, venue.Path(path), given->ToRequest()),
+                              AdminView::kAction);
   });
 }
 

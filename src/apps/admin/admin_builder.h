@@ -74,6 +74,9 @@ class AdminBuilder {
   // Each command takes one of these. `path` must be a string literal.
   void Sends(CLI::App& command, RestMethod method, std::string_view path,
              AdminView view = AdminView::kAction) const;
+  // Like Sends with POST, but first prints the ceilings from `preview_path` on stderr, so that the
+  // output for scripts stays one line. Adds --dry-run, which prints only the preview.
+  void Creates(CLI::App& command, std::string_view path, std::string_view preview_path) const;
   void Calls(CLI::App& command, std::function<int()> run) const;
   // These two first find out whether the address is a Coordinator's.
   void SendsToVenue(CLI::App& command, RestMethod method, std::string_view path,

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "apps/admin/json_table.h"
+#include "apps/admin/preview_text.h"
 #include "auth/key_hold.h"
 #include "base/os/shell_command.h"
 #include "protocol/text/json_reader.h"
@@ -235,6 +236,8 @@ std::string ViewText(AdminView view, const Json& response) {
       return TablesText(response);
     case AdminView::kWithdrawals:
       return TableText(Elements(FindJsonMember(response, "withdrawals")));
+    case AdminView::kPreview:
+      return PreviewText(response);
     case AdminView::kAudit:
       break;
   }

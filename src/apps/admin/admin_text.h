@@ -19,6 +19,7 @@ enum class AdminView : std::uint8_t {
   kActions,  // a Coordinator's queue
   kTables,   // any response, with a table for each array
   kWithdrawals,
+  kPreview,  // of a new asset or symbol
 };
 
 // `json` is the body of a 200 response. A body of unexpected shape is returned unchanged.

@@ -45,11 +45,17 @@ void AddAssetCommands(const AdminBuilder& build) {
   CLI::App& asset = build.Group("asset", "Manage assets");
   CLI::App& create = *asset.add_subcommand("create", "Define an asset");
   build.Argument(create, "name", "asset", "Asset, e.g. BTC");
-  build.Option(create, "--scale", "scale", "Decimal places in an amount, 0 to 8", true);
+  build.Option(
+      create, "--scale", "scale",
+      "Decimal places in an amount, 0 to 8; default: proposed from --supply or --usd-price");
+  build.Option(create, "--supply", "supply",
+               "The most that the exchange could ever hold, e.g. 21e6");
+  build.Option(create, "--usd-price", "usdPrice", "Rough price of one unit in USD");
+  build.Option(create, "--step-size", "stepSize", "The finest quantity increment of its markets");
   build.Option(create, "--id", "assetId",
                "Asset id, which a Coordinator requires; default: the next free id");
   AdminBuilder::AllClustersFlag(create);
-  build.Sends(create, RestMethod::kPost, "/admin/v1/asset");
+  build.Creates(create, "/admin/v1/asset", "/admin/v1/preview/asset");
   CLI::App& rename = *asset.add_subcommand(
       "rename", "Give an asset a new name; requests may still use the old one");
   build.Argument(rename, "name", "asset", "Asset, e.g. MATIC");
@@ -91,14 +97,18 @@ void AddSymbolCommands(const AdminBuilder& build) {
   build.Argument(create, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Option(create, "--base", "baseAsset", "The asset that is bought and sold", true);
   build.Option(create, "--quote", "quoteAsset", "The asset that pays for it", true);
-  build.Option(create, "--price-scale", "priceScale", "Decimal places in a price", true);
-  build.Option(create, "--quantity-scale", "quantityScale", "Decimal places in a quantity", true);
+  build.Option(create, "--price-scale", "priceScale",
+               "Decimal places in a price; default: proposed from --tick-size or --price");
+  build.Option(create, "--quantity-scale", "quantityScale",
+               "Decimal places in a quantity; default: proposed from --step-size or --price");
+  build.Option(create, "--price", "price",
+               "Rough price in the quote asset, which the scales must suit");
   build.Option(create, "--status", "status", "Initial status; default: TRADING");
   build.Option(create, "--id", "symbolId", "Symbol id; default: the next free id");
   AddFilters(build, create);
   AddFeeOptions(build, create);
   build.ClusterOption(create);
-  build.Sends(create, RestMethod::kPost, "/admin/v1/symbol");
+  build.Creates(create, "/admin/v1/symbol", "/admin/v1/preview/symbol");
 
   AddPlacementSubcommands(build, symbol);
 

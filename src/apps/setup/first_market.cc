@@ -5,9 +5,13 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <cstdio>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
+#include "apps/admin/admin_text.h"
 #include "apps/admin/json_table.h"
 #include "apps/setup/live_exchange.h"
 #include "apps/setup/operator_session.h"
@@ -16,7 +20,9 @@
 #include "base/time_units.h"
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
+#include "layout/layout.h"
 #include "layout/market_plan.h"
+#include "layout/market_terms.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep::setup {
@@ -99,29 +105,102 @@ Status TradeOneUnit(OperatorSession& session, const MarketTerms& terms) {
   return SetMarketStatus(session, symbol, "HALT");
 }
 
-}  // namespace
+RestParameters& AddIfGiven(RestParameters& parameters, std::string_view name,
+                           const std::string& value) {
+  return value.empty() ? parameters : parameters.Add(name, value);
+}
 
-Status OpenMarket(OperatorSession& session, const MarketTerms& terms) {
-  for (const std::string& asset : {terms.base, terms.quote}) {
-    LOCKSTEP_RETURN_IF_ERROR(UnlessExists(
-        session.Administer(RestMethod::kPost, "/admin/v1/asset",
-                           RestParameters().Add("asset", asset).Add("scale", kNewAssetScale))));
+RestParameters SymbolParameters(const MarketTerms& terms, const ScaleOptions& options) {
+  RestParameters parameters;
+  parameters.Add("symbol", terms.Symbol())
+      .Add("baseAsset", terms.base)
+      .Add("quoteAsset", terms.quote);
+  AddIfGiven(parameters, "priceScale", options.price_scale);
+  AddIfGiven(parameters, "quantityScale", options.quantity_scale);
+  AddIfGiven(parameters, "tickSize", options.tick_size);
+  AddIfGiven(parameters, "stepSize", options.step_size);
+  AddIfGiven(parameters, "price", options.price);
+  parameters.Add("minNotional", terms.min_notional);
+  return parameters.Add("makerFee", terms.maker_fee).Add("takerFee", terms.taker_fee);
+}
+
+// The scales of a market's assets, and their ceilings and the symbol's as text.
+struct MarketPreview {
+  std::string base_scale = std::to_string(kNewAssetScale);
+  std::string quote_scale = std::to_string(kNewAssetScale);
+  std::string text{};
+};
+
+// Appends the asset's ceilings to `text`, and returns its scale.
+Result<std::string> PreviewMarketAsset(OperatorSession& session, const std::string& name,
+                                       const ScaleOptions::Asset& options,
+                                       const std::string& step_size, std::string& text) {
+  RestParameters parameters;
+  parameters.Add("asset", name);
+  AddIfGiven(parameters, "scale", options.scale);
+  AddIfGiven(parameters, "supply", options.supply);
+  AddIfGiven(parameters, "usdPrice", options.usd_price);
+  AddIfGiven(parameters, "stepSize", step_size);
+  const auto preview =
+      session.Send(session.keys().admin, RestMethod::kGet, "/admin/v1/preview/asset", parameters);
+  if (!preview) {
+    // The caller would take kAlreadyExists for the symbol's.
+    return Error(StatusCode::kUnavailable, name + ": " + preview.error().message());
+  }
+  text += AdminText(AdminView::kPreview, *preview);
+  return FieldOf(preview, "scale");
+}
+
+Result<MarketPreview> PreviewMarket(OperatorSession& session, const MarketTerms& terms,
+                                    const ScaleOptions& options) {
+  MarketPreview preview;
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      preview.base_scale,
+      PreviewMarketAsset(session, terms.base, options.base, options.step_size, preview.text));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      preview.quote_scale,
+      PreviewMarketAsset(session, terms.quote, options.quote, "", preview.text));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto symbol,
+      session.Send(session.keys().admin, RestMethod::kGet, "/admin/v1/preview/symbol",
+                   SymbolParameters(terms, options)
+                       .Add("baseScale", preview.base_scale)
+                       .Add("quoteScale", preview.quote_scale)));
+  preview.text += AdminText(AdminView::kPreview, symbol);
+  return preview;
+}
+
+Status CreateMarket(OperatorSession& session, const MarketTerms& terms, const ScaleOptions& options,
+                    const MarketPreview& preview) {
+  for (const auto& [asset, scale] :
+       {std::pair(terms.base, preview.base_scale), std::pair(terms.quote, preview.quote_scale)}) {
+    LOCKSTEP_RETURN_IF_ERROR(
+        UnlessExists(session.Administer(RestMethod::kPost, "/admin/v1/asset",
+                                        RestParameters().Add("asset", asset).Add("scale", scale))));
   }
   return session.Administer(RestMethod::kPost, "/admin/v1/symbol",
-                            RestParameters()
-                                .Add("symbol", terms.Symbol())
-                                .Add("baseAsset", terms.base)
-                                .Add("quoteAsset", terms.quote)
-                                .Add("priceScale", terms.price_scale)
-                                .Add("quantityScale", terms.quantity_scale)
-                                .Add("minNotional", terms.min_notional)
-                                .Add("makerFee", terms.maker_fee)
-                                .Add("takerFee", terms.taker_fee));
+                            SymbolParameters(terms, options));
+}
+
+}  // namespace
+
+Status OpenMarket(OperatorSession& session, const MarketTerms& terms, const ScaleOptions& options) {
+  const auto preview = PreviewMarket(session, terms, options);
+  if (!preview) {
+    // An older cluster has no previews, and needs none for the default scale.
+    const bool is_older = preview.error().message().contains("HTTP 404");
+    const bool is_default = options.base.IsEmpty() && options.quote.IsEmpty();
+    return is_older && is_default && !options.is_dry_run ? CreateMarket(session, terms, options, {})
+                                                         : preview.error();
+  }
+  std::fputs(preview->text.c_str(), options.is_dry_run ? stdout : stderr);
+  return options.is_dry_run ? Status::Ok() : CreateMarket(session, terms, options, *preview);
 }
 
 Status RunSmokeTest(OperatorSession& session) {
   const MarketTerms terms{.base = "ZTESTA", .quote = "ZTESTB"};
-  LOCKSTEP_RETURN_IF_ERROR(UnlessExists(OpenMarket(session, terms)));
+  LOCKSTEP_RETURN_IF_ERROR(
+      UnlessExists(CreateMarket(session, terms, {.price_scale = "0", .quantity_scale = "0"}, {})));
   LOCKSTEP_RETURN_IF_ERROR(TradeOneUnit(session, terms));
   fmt::print("The trade settled at {}\n", session.leader());
   return Status::Ok();

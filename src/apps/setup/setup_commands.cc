@@ -17,6 +17,8 @@
 #include "apps/setup/first_market.h"
 #include "apps/setup/operator_session.h"
 #include "apps/setup/rollout.h"
+#include "base/limits.h"
+#include "base/os/plain_text.h"
 #include "base/os/shell_command.h"
 #include "base/status.h"
 #include "layout/bundle_maker.h"
@@ -24,6 +26,7 @@
 #include "layout/exchange_directory.h"
 #include "layout/layout.h"
 #include "layout/layout_file.h"
+#include "layout/market_terms.h"
 #include "net/web/trusted_proxies.h"
 
 namespace lockstep::setup {
@@ -34,6 +37,7 @@ struct SetupArguments {
   std::string operator_name;
   InstallOptions install;
   MarketTerms market;
+  ScaleOptions scales;
   // All commands on the operator's machine share its file, directory and wait.
   RolloutOptions rollout{.file = {}, .directory = "cluster", .wait_s = 120};
 };
@@ -49,7 +53,7 @@ Status InitCommand(const SetupArguments& arguments) {
                        .password = {},
                        .layout_text = {}};
   if (!file.empty()) {
-    LOCKSTEP_ASSIGN_OR_RETURN(exchange.layout_text, ReadTextFile(file));
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange.layout_text, ReadKeysFile(file));
   }
   LOCKSTEP_ASSIGN_OR_RETURN(exchange.password, ReadNewPassword());
   LOCKSTEP_RETURN_IF_ERROR(WriteExchangeDirectory(layout, exchange));
@@ -100,13 +104,15 @@ Status OpenMarketCommand(const SetupArguments& arguments) {
   }
   LOCKSTEP_ASSIGN_OR_RETURN(
       auto session, OperatorSession::Open(arguments.rollout.directory, arguments.rollout.wait_s));
-  const Status opened = OpenMarket(session, arguments.market);
+  const Status opened = OpenMarket(session, arguments.market, arguments.scales);
   if (opened.code() == StatusCode::kAlreadyExists) {
     fmt::print("{} already exists, and keeps its terms.\n", arguments.market.Symbol());
     return Status::Ok();
   }
   LOCKSTEP_RETURN_IF_ERROR(opened);
-  fmt::print("{} is open at {}\n", arguments.market.Symbol(), session.leader());
+  if (!arguments.scales.is_dry_run) {
+    fmt::print("{} is open at {}\n", arguments.market.Symbol(), session.leader());
+  }
   return Status::Ok();
 }
 
@@ -177,15 +183,39 @@ void AddInstallOptions(CLI::App& command, InstallOptions& options) {
   command.add_flag("--check", options.only_checks, "Only check that the bundle fits this host");
 }
 
+// `side` is "base" or "quote".
+void AddAssetOptions(CLI::App& command, const std::string& side, ScaleOptions::Asset& asset) {
+  command
+      .add_option("--" + side + "-scale", asset.scale,
+                  "Decimal places of a new asset; default: proposed from the next two, or 8")
+      ->check(CLI::Range(0, limits::kMaxScale));
+  command.add_option("--" + side + "-supply", asset.supply,
+                     "The most that the exchange could ever hold");
+  command.add_option("--" + side + "-usd-price", asset.usd_price, "Rough price of one unit in USD");
+}
+
+void AddScaleOptions(CLI::App& command, ScaleOptions& options) {
+  AddAssetOptions(command, "base", options.base);
+  AddAssetOptions(command, "quote", options.quote);
+  command
+      .add_option("--price-scale", options.price_scale,
+                  "Decimal places in a price; default: proposed from --tick-size or --price")
+      ->check(CLI::Range(0, limits::kMaxPriceScale));
+  command
+      .add_option("--quantity-scale", options.quantity_scale,
+                  "Decimal places in a quantity; default: proposed from --step-size or --price")
+      ->check(CLI::Range(0, limits::kMaxScale));
+  command.add_option("--tick-size", options.tick_size, "Price increment");
+  command.add_option("--step-size", options.step_size, "Quantity increment");
+  command.add_option("--price", options.price,
+                     "Rough price in the quote asset, which the scales must suit");
+  command.add_flag("--dry-run", options.is_dry_run,
+                   "Only show the scales and their ceilings, which can never be changed");
+}
+
 void AddMarketOptions(CLI::App& command, MarketTerms& terms) {
   command.add_option("base", terms.base, "The asset that is bought and sold, e.g. BTC")->required();
   command.add_option("quote", terms.quote, "The asset that pays for it, e.g. USDT")->required();
-  command.add_option("--price-scale", terms.price_scale, "Decimal places in a price")
-      ->check(CLI::Range(0, 8))
-      ->required();
-  command.add_option("--quantity-scale", terms.quantity_scale, "Decimal places in a quantity")
-      ->check(CLI::Range(0, 8))
-      ->required();
   command.add_option("--min-notional", terms.min_notional, "Minimum notional (price × quantity)");
   command.add_option("--maker-fee", terms.maker_fee, "Fraction of the amount; default: 0");
   command.add_option("--taker-fee", terms.taker_fee, "Fraction of the amount; default: 0");
@@ -240,6 +270,7 @@ void AddSetupCommands(CLI::App& cluster, int& exit_code) {
   setup::AddInitOptions(*init, *arguments);
   setup::AddInstallOptions(*install, arguments->install);
   setup::AddMarketOptions(*market, arguments->market);
+  setup::AddScaleOptions(*market, arguments->scales);
   for (CLI::App* command : {init, market, smoke, renew, plan, apply, describe}) {
     command
         ->add_option("--directory", arguments->rollout.directory,

@@ -1,11 +1,15 @@
 #include "gateway/admin/admin_gateway.h"
 
 #include <chrono>
+#include <cstdint>
 #include <future>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "base/counter.h"
+#include "base/strong_id.h"
 #include "gateway/admin/actions/admin_action.h"
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/actions/admin_error.h"
@@ -13,16 +17,26 @@
 #include "gateway/admin/admin_audit.h"
 #include "gateway/admin/admin_executor.h"
 #include "gateway/admin/admin_reads.h"
+#include "gateway/admin/ceilings/ceiling_watch.h"
 #include "gateway/admin/imports/import_routes.h"
 #include "gateway/admin/money_reads.h"
 #include "gateway/admin/operator_request.h"
 #include "gateway/admin/payment_ages.h"
 #include "gateway/admin/witness/point_gate.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/leader_router.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
+#include "gateway/api/shared_loop.h"
+#include "gateway/audit_lines.h"
+#include "gateway/gateway_counters.h"
 #include "gateway/gateway_limits.h"
 #include "gateway/ledger/offsite_replies.h"
+#include "net/http_request.h"
+#include "net/web_handler.h"
+#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {
@@ -104,9 +118,11 @@ class AdminGateway::Impl final : public HttpHandler {
         reads_(reference_, queries_, deps, trading_),
         money_reads_(deps, queries_),
         offsite_(router_.cluster(), deps.clock, trading_),
-        ages_(queries_, deps.clock) {
+        ages_(queries_, deps.clock),
+        ceilings_(queries_, deps.clock) {
     trading_.Every(kGatewayTick, [this] { OnTick(); });
     trading_.Every(std::chrono::seconds(2), [this] { CheckAges(); });
+    trading_.Every(std::chrono::seconds(10), [this] { ceilings_.Check(Leads()); });
   }
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
@@ -145,6 +161,7 @@ class AdminGateway::Impl final : public HttpHandler {
 
   [[nodiscard]] const GatewayCounters& counters() const { return counters_; }
   [[nodiscard]] const PaymentAges& ages() const { return ages_; }
+  [[nodiscard]] const CeilingWatch& ceilings() const { return ceilings_; }
 
  private:
   void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request,
@@ -298,10 +315,11 @@ class AdminGateway::Impl final : public HttpHandler {
     call.Reject(error);
   }
 
+  [[nodiscard]] bool Leads() const { return in_flight_.AcceptsCommands() && !executor_.refusal(); }
+
   void CheckAges() {
-    const bool leads = in_flight_.AcceptsCommands() && !executor_.refusal();
-    ages_.CheckTransfers(leads && partition_ != nullptr);
-    ages_.CheckClaims(leads && !reference_.custody_terms().empty());
+    ages_.CheckTransfers(Leads() && partition_ != nullptr);
+    ages_.CheckClaims(Leads() && !reference_.custody_terms().empty());
   }
 
   void OnTick() {
@@ -329,6 +347,7 @@ class AdminGateway::Impl final : public HttpHandler {
   MoneyReads money_reads_;
   OffsiteReplies offsite_;
   PaymentAges ages_;
+  CeilingWatch ceilings_;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
 };
 
@@ -341,5 +360,6 @@ void AdminGateway::SetRefusal(TradingRefusal refusal) { impl_->SetRefusal(refusa
 bool AdminGateway::Drain(std::int64_t timeout_ns) { return impl_->Drain(timeout_ns); }
 const GatewayCounters& AdminGateway::counters() const { return impl_->counters(); }
 const PaymentAges& AdminGateway::ages() const { return impl_->ages(); }
+const CeilingWatch& AdminGateway::ceilings() const { return impl_->ceilings(); }
 
 }  // namespace lockstep

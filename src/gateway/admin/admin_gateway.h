@@ -7,7 +7,7 @@
 // Lifetime: construct it after the Binance gateway and before the loop starts. Destroy it before
 // that gateway, after the loop and the audit log have stopped.
 //
-// Threads: any thread may call SetRefusal, Drain, counters() and ages().
+// Threads: any thread may call SetRefusal, Drain, counters(), ages() and ceilings().
 #pragma once
 
 #include <cstdint>
@@ -30,6 +30,7 @@
 
 namespace lockstep {
 
+class CeilingWatch;
 class PaymentAges;
 class TimelineKeeper;
 
@@ -64,6 +65,7 @@ class AdminGateway {
 
   [[nodiscard]] const GatewayCounters& counters() const;
   [[nodiscard]] const PaymentAges& ages() const;
+  [[nodiscard]] const CeilingWatch& ceilings() const;
 
  private:
   class Impl;

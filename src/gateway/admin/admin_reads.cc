@@ -2,20 +2,34 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/hex.h"
+#include "base/status.h"
 #include "base/strings.h"
+#include "base/strong_id.h"
 #include "gateway/admin/account_overview.h"
 #include "gateway/admin/actions/account_actions.h"
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/timeline_routes.h"
 #include "gateway/admin/audit_reader.h"
+#include "gateway/admin/ceilings/listing_previews.h"
 #include "gateway/admin/imports/import_routes.h"
 #include "gateway/admin/rows_place_text.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "history/api/history_page.h"
 #include "protocol/query_kind.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
+#include "protocol/text/migration_state.h"
+#include "protocol/text/transfer_list.h"
 
 namespace lockstep {
 
@@ -25,6 +39,10 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
       return Assets(call, reader);
     case AdminEndpointId::kSymbols:
       return Symbols(call, reader);
+    case AdminEndpointId::kPreviewAsset:
+      return PreviewAsset(call, reader, reference_);
+    case AdminEndpointId::kPreviewSymbol:
+      return PreviewSymbol(call, reader, reference_);
     case AdminEndpointId::kFeeTiers:
       return FeeTiers(call, reader);
     case AdminEndpointId::kAccount:

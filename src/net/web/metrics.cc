@@ -8,11 +8,16 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <limits>
+#include <memory>
 #include <mutex>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "base/assert.h"
+#include "base/latency_histogram.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -73,6 +78,15 @@ class Metrics::Impl final : public prometheus::Collectable {
     families_.push_back({.name = name, .help = help, .type = type, .metrics = {std::move(read)}});
   }
 
+  void AddGauges(const std::string& name, const std::string& help, std::function<Series()> read) {
+    const std::lock_guard lock(mutex_);
+    families_.push_back({.name = name,
+                         .help = help,
+                         .type = prometheus::MetricType::Gauge,
+                         .metrics = {},
+                         .read_gauges = std::move(read)});
+  }
+
   std::vector<prometheus::MetricFamily> Collect() const override {
     const std::lock_guard lock(mutex_);
     std::vector<prometheus::MetricFamily> collected;
@@ -85,6 +99,10 @@ class Metrics::Impl final : public prometheus::Collectable {
       for (const ReadMetric& read : family.metrics) {
         out.metric.push_back(read());
       }
+      for (const auto& [labels, value] : family.read_gauges ? family.read_gauges() : Series()) {
+        SetLabels(out.metric.emplace_back(), labels);
+        out.metric.back().gauge.value = value;
+      }
     }
     return collected;
   }
@@ -95,6 +113,7 @@ class Metrics::Impl final : public prometheus::Collectable {
     std::string help;
     prometheus::MetricType type;
     std::vector<ReadMetric> metrics;
+    std::function<Series()> read_gauges{};
   };
 
   mutable std::mutex mutex_;
@@ -116,6 +135,11 @@ void Metrics::AddGauge(const std::string& name, const std::string& help, Labels 
   impl_->Add(
       name, help, prometheus::MetricType::Gauge, std::move(labels),
       [read = std::move(read)](prometheus::ClientMetric& metric) { metric.gauge.value = read(); });
+}
+
+void Metrics::AddGauges(const std::string& name, const std::string& help,
+                        std::function<Series()> read) {
+  impl_->AddGauges(name, help, std::move(read));
 }
 
 void Metrics::AddHistogram(const std::string& name, const std::string& help, Labels labels,

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/latency_histogram.h"
@@ -22,6 +23,7 @@ class Metrics {
  public:
   using Labels = std::map<std::string, std::string>;
   using Read = std::function<double()>;
+  using Series = std::vector<std::pair<Labels, double>>;
   using ReadLabels = std::function<Labels()>;
 
   Metrics();
@@ -33,6 +35,8 @@ class Metrics {
   // A counter's `read` must never decrease while the process runs.
   void AddCounter(const std::string& name, const std::string& help, Labels labels, Read read);
   void AddGauge(const std::string& name, const std::string& help, Labels labels, Read read);
+  // A gauge whose series come and go. Its name must be new.
+  void AddGauges(const std::string& name, const std::string& help, std::function<Series()> read);
   // Exported in seconds, as the sum of `histograms` (one per recording thread).
   void AddHistogram(const std::string& name, const std::string& help, Labels labels,
                     std::vector<const LatencyHistogram*> histograms);

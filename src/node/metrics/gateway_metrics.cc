@@ -3,10 +3,19 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <vector>
 
+#include "audit/audit_log.h"
+#include "base/latency_histogram.h"
 #include "base/time_units.h"
+#include "gateway/admin/ceilings/ceiling_watch.h"
 #include "gateway/admin/payment_ages.h"
+#include "gateway/cluster_counters.h"
+#include "gateway/cluster_membership.h"
+#include "gateway/gateway_counters.h"
+#include "gateway/order_latencies.h"
 #include "gateway/shares/customer_share.h"
+#include "net/web/metrics.h"
 #include "node/metrics/counter_metrics.h"
 
 namespace lockstep {
@@ -100,6 +109,18 @@ void AddPaymentMetrics(Metrics& metrics, const PaymentAges& ages) {
   metrics.AddGauge("lockstep_oldest_claim_seconds",
                    "How long this leader has seen the oldest claim of a withdrawal", {},
                    [&ages] { return static_cast<double>(ages.claim_age_ns()) / kNsPerSecond; });
+}
+
+void AddCeilingMetrics(Metrics& metrics, const CeilingWatch& watch) {
+  metrics.AddGauges(
+      "lockstep_asset_ceiling_ratio",
+      "Share of an asset's ceiling that this leader's cluster holds, if 0.001 or more", [&watch] {
+        Metrics::Series series;
+        for (const auto& [asset, ratio] : watch.ratios()) {
+          series.emplace_back(Metrics::Labels{{"asset", asset}}, ratio);
+        }
+        return series;
+      });
 }
 
 void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const AuditLog& audit) {

@@ -13,6 +13,7 @@
 
 namespace lockstep {
 
+class CeilingWatch;
 class PaymentAges;
 
 class CustomerShares;
@@ -28,6 +29,7 @@ void AddOrderMetrics(Metrics& metrics, const char* gateway,
 // lockstep_admin_… and lockstep_audit_….
 void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const AuditLog& audit);
 void AddPaymentMetrics(Metrics& metrics, const PaymentAges& ages);
+void AddCeilingMetrics(Metrics& metrics, const CeilingWatch& watch);
 
 // lockstep_cluster_…: the leader as this node knows it, and how the gateways handled requests while
 // this node was not the leader. All sources must outlive `metrics`. A standalone exchange has none

@@ -71,6 +71,8 @@ enum class AdminEndpointId : std::uint8_t {
   kApproveImport,
   kImportBalances,
   kImportAddresses,
+  kPreviewAsset,
+  kPreviewSymbol,
 };
 
 // Where a Coordinator sends a request.

@@ -1,17 +1,31 @@
 #include "gateway/admin/actions/admin_requests.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 
 #include "base/ascii.h"
 #include "base/limits.h"
+#include "base/status.h"
+#include "base/strong_id.h"
+#include "gateway/admin/actions/action_commands.h"
 #include "gateway/admin/actions/admin_enum_names.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/safe_defaults.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
+#include "protocol/contracts.h"
 #include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
+#include "protocol/reference_data.h"
 #include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
+#include "scales/ceilings.h"
+#include "scales/scale_proposal.h"
 
 namespace lockstep {
 namespace {
@@ -136,6 +150,57 @@ Id ReadNewId(ParameterReader& reader, std::string_view name, const auto& by_id) 
   return given ? Id(static_cast<std::uint32_t>(*given)) : NextFree<Id>(by_id);
 }
 
+// Without `may_propose`, the scale is mandatory.
+std::optional<int> ReadScale(ParameterReader& reader, std::string_view name, int max_scale,
+                             bool may_propose) {
+  if (may_propose && !reader.Has(name)) {
+    return std::nullopt;
+  }
+  return static_cast<int>(MandatoryInteger(reader, name, 0, max_scale));
+}
+
+template <class Proposal>
+Proposal AcceptOrFail(ParameterReader& reader, const Result<Proposal>& proposal) {
+  if (!proposal) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kInvalidDefinition, proposal.error().message()));
+  }
+  return proposal.value_or(Proposal{});
+}
+
+AssetFacts ReadAssetFacts(ParameterReader& reader) {
+  return {.supply = reader.Optional("supply").value_or(""),
+          .usd_price = reader.Optional("usdPrice").value_or(""),
+          .step_size = reader.Optional("stepSize").value_or("")};
+}
+
+SymbolScales ReadSymbolScales(ParameterReader& reader, const NewSymbol& symbol) {
+  SymbolFacts facts{.base_scale = symbol.base->scale,
+                    .quote_scale = symbol.quote->scale,
+                    .price = reader.Optional("price").value_or(""),
+                    .is_contract = IsContractName(symbol.name),
+                    .rules = reader.rules()};
+  const bool has_price = !facts.price.empty();
+  facts.quantity_scale =
+      ReadScale(reader, "quantityScale", facts.base_scale, has_price || reader.Has("stepSize"));
+  const int max_scale =
+      MaxPriceScale(facts.rules, facts.quote_scale, facts.quantity_scale.value_or(0));
+  facts.price_scale = ReadScale(reader, "priceScale",
+                                facts.is_contract ? std::min(max_scale, kContractScale) : max_scale,
+                                has_price || reader.Has("tickSize"));
+  if (facts.price_scale && facts.quantity_scale && !has_price) {
+    return {facts.base_scale, facts.quote_scale, *facts.price_scale, *facts.quantity_scale};
+  }
+  facts.tick_size = reader.Optional("tickSize").value_or("");
+  facts.step_size = reader.Optional("stepSize").value_or("");
+  return AcceptOrFail(reader, ProposeSymbolScales(facts));
+}
+
+const AssetInfo* ReadPlannedAsset(ParameterReader& reader, const ReferenceData& reference,
+                                  std::string_view name, std::span<const AssetInfo> planned) {
+  const auto found = std::ranges::find(planned, reader.Mandatory(name), &AssetInfo::name);
+  return found != planned.end() ? &*found : ReadAsset(reader, reference, name);
+}
+
 RulesRequest CurrentRules(const SymbolInfo* symbol) {
   RulesRequest request{.symbol = symbol, .rules = {}};
   if (symbol != nullptr) {
@@ -212,37 +277,42 @@ const AssetInfo* ReadAsset(ParameterReader& reader, const ReferenceData& referen
   return asset;
 }
 
-AssetInfo ReadNewAsset(ParameterReader& reader, const ReferenceData& reference) {
+void CheckAssetScale(ParameterReader& reader, int scale) {
+  AssetFacts facts = ReadAssetFacts(reader);
+  facts.scale = scale;
+  static_cast<void>(AcceptOrFail(reader, ProposeAssetScale(facts)));
+}
+
+AssetInfo ReadNewAsset(ParameterReader& reader, const ReferenceData& reference, ScaleInput input) {
   AssetInfo asset;
   asset.name = ReadName(reader, "asset");
-  asset.scale = static_cast<int>(MandatoryInteger(reader, "scale", 0, limits::kMaxScale));
+  AssetFacts facts = ReadAssetFacts(reader);
+  const bool may_propose =
+      input == ScaleInput::kOptional || !facts.supply.empty() || !facts.usd_price.empty();
+  facts.scale = ReadScale(reader, "scale", limits::kMaxScale, may_propose);
+  asset.scale = AcceptOrFail(reader, ProposeAssetScale(facts));
   asset.id = ReadNewId<AssetId>(reader, "assetId", reference.assets());
   return asset;
 }
 
-NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference) {
+NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference,
+                        std::span<const AssetInfo> planned) {
   NewSymbol symbol;
   symbol.name = ReadName(reader, "symbol");
-  symbol.base = ReadAsset(reader, reference, "baseAsset");
-  symbol.quote = ReadAsset(reader, reference, "quoteAsset");
+  symbol.base = ReadPlannedAsset(reader, reference, "baseAsset", planned);
+  symbol.quote = ReadPlannedAsset(reader, reference, "quoteAsset", planned);
   if (reader.failed()) {
     return symbol;
   }
   if (symbol.base == symbol.quote) {
     reader.Fail(ErrorKind::kInvalidParameter, "quoteAsset");
   }
-  // An amount is price times quantity, so its precision must not exceed the engine's.
-  const int quantity_scale =
-      static_cast<int>(MandatoryInteger(reader, "quantityScale", 0, symbol.base->scale));
-  const int price_scale = static_cast<int>(MandatoryInteger(
-      reader, "priceScale", 0,
-      std::min<std::int64_t>(limits::kMaxScale,
-                             symbol.quote->scale + limits::kMaxScale - quantity_scale)));
-  symbol.quantity_scale = static_cast<std::uint8_t>(quantity_scale);
-  symbol.price_scale = static_cast<std::uint8_t>(price_scale);
+  const SymbolScales chosen = ReadSymbolScales(reader, symbol);
+  symbol.quantity_scale = static_cast<std::uint8_t>(chosen.quantity);
+  symbol.price_scale = static_cast<std::uint8_t>(chosen.price);
   symbol.status = ReadTradingStatus(reader, "status").value_or(sbe::TradingStatus::TRADING);
   const Scales scales{
-      .price = price_scale, .quantity = quantity_scale, .notional = symbol.quote->scale};
+      .price = chosen.price, .quantity = chosen.quantity, .notional = symbol.quote->scale};
   symbol.rules.filters = DefaultFilters(symbol.name, reader.rules());
   static_cast<void>(SetFilters(reader, scales, symbol.rules.filters));
   ApplyDefaultBounds(reader, scales, symbol.rules.filters);

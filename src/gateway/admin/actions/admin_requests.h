@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,9 +36,16 @@ bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t max_
 [[nodiscard]] const AssetInfo* ReadAsset(ParameterReader& reader, const ReferenceData& reference,
                                          std::string_view name);
 
-// Assigns the next free id if the request gives none.
-[[nodiscard]] AssetInfo ReadNewAsset(ParameterReader& reader, const ReferenceData& reference);
-[[nodiscard]] NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference);
+// Checks an existing asset's scale against `supply`, `usdPrice` and `stepSize`.
+void CheckAssetScale(ParameterReader& reader, int scale);
+// Whether a request must have one of `scale`, `supply` and `usdPrice`.
+enum class ScaleInput : std::uint8_t { kMandatory, kOptional };
+// These propose the scales and assign the next free id, unless the request gives them.
+[[nodiscard]] AssetInfo ReadNewAsset(ParameterReader& reader, const ReferenceData& reference,
+                                     ScaleInput input = ScaleInput::kMandatory);
+// The symbol may also name the `planned` assets, which do not exist yet and must outlive the result.
+[[nodiscard]] NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference,
+                                      std::span<const AssetInfo> planned = {});
 
 struct StatusRequest {
   sbe::TradingStatus::Value status = sbe::TradingStatus::NONE;
