@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { decimalsOf, formatExact, formatFixed, parse, parseInput, roundDown } from "../src/common/decimal.ts";
 
 test("parsing and formatting round-trip exactly", () => {
-  for (const text of ["0.000016", "60001.2", "0.00000001", "9000000000", "1"]) {
+  for (const text of ["0.000016", "60001.2", "0.0000000001", "4611686018427387903", "1"]) {
     assert.equal(formatExact(parse(text)), text);
   }
   assert.equal(formatFixed(parse("1234567.89999999"), 2), "1,234,567.89");
@@ -22,7 +22,9 @@ test("user input is parsed in many number formats", () => {
     "１２．５": "12.5",
     "1,234,567": "1234567",
     "1.2.3,4,5": null,
-    "0.000000001": null,
+    "0.0000000001": "0.0000000001",
+    "0.00000000001": null,
+    "589,000,000,000,000": "589000000000000",
     "12e3": null,
     "-1": null,
     "": null,
@@ -33,6 +35,7 @@ test("user input is parsed in many number formats", () => {
     assert.equal(typed && formatExact(typed.value), expected, text);
     assert.equal(typed?.ambiguous ?? false, false, text);
   }
+  assert.equal(parseInput("0.000000001", 8), null);
   assert.deepEqual(parseInput("1,234"), { value: parse("1234"), ambiguous: true });
 });
 

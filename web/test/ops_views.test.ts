@@ -248,6 +248,19 @@ test("ADMIN lists a market with a new asset, and the market accepts orders", asy
   await asAlice("/api/v3/order", { ...limit("BUY", "0.4005", "100"), symbol: "ADAUSDT" });
 });
 
+test("a token with a huge supply gets a proposed scale, and its ceilings are shown first", async () => {
+  await page.click("#list-market");
+  const token = { baseAsset: "BTT", baseSupply: "990000000000000", baseUsdPrice: "0.0000004" };
+  await fillListing(page, { ...token, baseScale: "8", tickSize: "0.0000000001", stepSize: "1" });
+  await page.click("#listing [type=submit]");
+  await expectText(page, "#listing [role=alert]", /less than the supply .+ choose scale 3/);
+  await fillListing(page, { baseScale: "" });
+  await page.click("#listing [type=submit]");
+  await expectText(page, "dialog dl", /4,611,686,018,427,387\.903 \(1,844,674,407 USD\).+461,168,601\.8427387903/s);
+  await confirm(page);
+  await expectText(page, "[data-row='/BTTUSDT']", /Trading\s+0\.0000000001\s+1\s/);
+});
+
 test("the listing of a perpetual can be completed after its spec was rejected", async () => {
   await page.click("#list-market");
   await fillListing(page, {

@@ -1,9 +1,12 @@
-// Fixed-point prices and amounts: integers in units of 0.00000001, parsed and formatted without floating point.
+// Fixed-point prices and amounts: integers in units of 0.0000000001, parsed and formatted without floating point.
 
 export type Decimal = bigint;
 
-export const ONE = 100_000_000n;
-const PLACES = 8;
+export const ONE = 10_000_000_000n;
+const PLACES = 10;
+/** Only a spot price can have more decimals. */
+export const AMOUNT_DECIMALS = 8;
+export const AMOUNT_UNIT = ONE / 10n ** BigInt(AMOUNT_DECIMALS);
 
 /** Parses a number in the exchange's format: "60003.35000000". */
 export function parse(text: string): Decimal {
@@ -35,7 +38,7 @@ export interface ParsedInput {
 }
 
 /** Parses user input: "60,001.20", "0,5", "１２". Returns null if the text is not a number. */
-export function parseInput(text: string): ParsedInput | null {
+export function parseInput(text: string, maxDecimals = PLACES): ParsedInput | null {
   const plain = text
     .normalize("NFKC")
     .replace(/[\s'’_]/g, "")
@@ -60,7 +63,7 @@ export function parseInput(text: string): ParsedInput | null {
   const whole = groups.replace(/[.,]/g, "");
   const fraction = plain.slice(mark + 1);
   const isGrouped = /^\d{1,3}(,\d{3})*$|^\d{1,3}(\.\d{3})*$|^\d*$/.test(groups);
-  if (!isGrouped || fraction.length > PLACES || whole.length > 12) {
+  if (!isGrouped || fraction.length > maxDecimals || whole.length > 19) {
     return null;
   }
   return { value: BigInt(whole + fraction.padEnd(PLACES, "0")), ambiguous };

@@ -1,5 +1,5 @@
 // An exact copy of a symbol's order book, maintained as docs/api.md describes: a snapshot, then every later update.
-import { type Decimal, parse } from "../common/decimal.ts";
+import { type Decimal, ONE, parse } from "../common/decimal.ts";
 
 export interface Level {
   price: Decimal;
@@ -126,13 +126,13 @@ export function sweep(
       break;
     }
     const left =
-      "amount" in wanted ? wanted.amount - swept.amount : ((wanted.cost - swept.cost) * 100_000_000n) / price;
+      "amount" in wanted ? wanted.amount - swept.amount : ((wanted.cost - swept.cost) * ONE) / price;
     if (left <= 0n) {
       break;
     }
     const part = left < amount ? left : amount;
     swept.amount += part;
-    swept.cost += (part * price) / 100_000_000n;
+    swept.cost += (part * price) / ONE;
     swept.worst = price;
   }
   return swept;

@@ -5,7 +5,7 @@ import { adjustMargin } from "../account/futures_actions.ts";
 import { readSpec } from "../account/futures_queries.ts";
 import { liquidationPrice, removableMargin } from "../account/margin.ts";
 import { tTrade } from "../account/trade_texts.ts";
-import { formatExact, formatFixed, min, ONE, parseInput, roundDown } from "../common/decimal.ts";
+import { AMOUNT_DECIMALS, formatExact, formatFixed, min, ONE, parseInput, roundDown } from "../common/decimal.ts";
 import { t } from "../common/i18n.ts";
 import { useResource } from "../common/resource.ts";
 import { Field } from "../ticket/ticket_fields.tsx";
@@ -23,7 +23,7 @@ export function MarginDialog(props: PositionProps) {
   const isAdding = direction === "addMargin";
   const limit = isAdding ? min(futures.wallet.free, futures.wallet.cross) : removableMargin(position);
   const max = limit > 0n ? roundDown(limit, ONE / 100n) : 0n;
-  const amount = parseInput(text)?.value ?? 0n;
+  const amount = parseInput(text, AMOUNT_DECIMALS)?.value ?? 0n;
   const isValid = amount > 0n && amount <= max;
   const change = isAdding ? amount : -amount;
   const margin = position.margin ?? 0n;

@@ -8,7 +8,7 @@ import type { WorkingType } from "../account/futures_rows.ts";
 import { abs, applyFill, liquidationPrice } from "../account/margin.ts";
 import { tTrade } from "../account/trade_texts.ts";
 import { useChanges } from "../common/changes.ts";
-import { type Decimal, formatFixed, min, multiply, parseInput } from "../common/decimal.ts";
+import { AMOUNT_DECIMALS, type Decimal, formatFixed, min, multiply, parseInput } from "../common/decimal.ts";
 import { type TextKey, t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind } from "./draft.ts";
@@ -213,7 +213,7 @@ export function FuturesPreview({ instrument }: { instrument: Instrument }) {
 
 export function Wallet({ instrument }: { instrument: Instrument }) {
   const [text, setText] = useState("");
-  const amount = parseInput(text)?.value ?? 0n;
+  const amount = parseInput(text, AMOUNT_DECIMALS)?.value ?? 0n;
   const transfer = (sign: bigint) => {
     setText("");
     void transferToFutures(instrument, sign * amount);

@@ -7,7 +7,7 @@ import type { WorkingType } from "../account/futures_rows.ts";
 import type { Side } from "../account/order.ts";
 import type { Rejection } from "../account/session.ts";
 import { markChanged } from "../common/changes.ts";
-import { type Decimal, formatFixed, parseInput, parsePriceOrPercent, roundDown } from "../common/decimal.ts";
+import { AMOUNT_DECIMALS, type Decimal, formatFixed, parseInput, parsePriceOrPercent, roundDown } from "../common/decimal.ts";
 import { type Parameters, randomId } from "../common/sign.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
@@ -153,7 +153,7 @@ class Ticket {
     const decimals = this.draft().inQuote
       ? market.instrument?.priceDecimals
       : market.instrument?.amountDecimals;
-    this.set({ [field]: formatFixed(amount, decimals ?? 8, false) });
+    this.set({ [field]: formatFixed(amount, Math.min(decimals ?? AMOUNT_DECIMALS, AMOUNT_DECIMALS), false) });
   }
 
   setPercent(percent: bigint): void {

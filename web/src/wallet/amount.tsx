@@ -1,5 +1,5 @@
 // Shows, reads and checks amounts.
-import {
+import { AMOUNT_DECIMALS,
   type Decimal,
   decimalsOf,
   formatExact,
@@ -27,7 +27,7 @@ export interface AmountRules {
 /** `amount` is null unless the text is valid. `note` gives the problem, or how an ambiguous text was read. */
 export function checkAmount(text: string, rules: AmountRules): { amount: Decimal | null; note: string } {
   const invalid = (note: string) => ({ amount: null, note });
-  const parsed = parseInput(text);
+  const parsed = parseInput(text, AMOUNT_DECIMALS);
   if (!parsed) {
     return invalid(text.trim() ? tw("notANumber") : "");
   }

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { UNKNOWN_OUTCOME } from "../account/account.ts";
-import { formatExact } from "../common/decimal.ts";
+import { AMOUNT_UNIT, formatExact } from "../common/decimal.ts";
 import { PanelState } from "../common/panel_state.tsx";
 import { AmountField, checkAmount, formatAmount } from "./amount.tsx";
 import { Form } from "./form.tsx";
@@ -30,7 +30,7 @@ function TransferForm({ funds, wallet }: { funds: Funds; wallet: FuturesWallet }
   const [outcome, setOutcome] = useState<Outcome>(null);
   const { asset } = wallet;
   const available = isToFutures ? freeBalance(funds, asset) : wallet.transferable;
-  const rules = { asset, available, step: 1n, minimum: 1n };
+  const rules = { asset, available, step: AMOUNT_UNIT, minimum: AMOUNT_UNIT };
   const { amount } = checkAmount(text, rules);
   const transfer = async () => {
     setOutcome(null);

@@ -4,17 +4,22 @@ import { type Decimal, decimalsOf, formatExact, parse } from "../../common/decim
 import type { Parameters } from "../../common/sign.ts";
 import type { Action, Step } from "../admin/actions.ts";
 import type { Market } from "../admin/market_buttons.tsx";
-import type { ClusterRows } from "../admin/reads.tsx";
+import { type ClusterRows, onCluster } from "../admin/reads.tsx";
 import type { Venue } from "../admin/venue.ts";
+import { type Facts, previewAsset, previewSymbol } from "./ceilings.ts";
 import { tView } from "./texts.ts";
 
 export const NEW_LISTING = {
   type: "spot",
   cluster: "",
   baseAsset: "",
-  baseScale: "8",
+  baseScale: "",
+  baseSupply: "",
+  baseUsdPrice: "",
   quoteAsset: "USDT",
-  quoteScale: "8",
+  quoteScale: "",
+  quoteSupply: "",
+  quoteUsdPrice: "",
   tickSize: "0.01",
   stepSize: "0.001",
   minNotional: "5",
@@ -43,8 +48,9 @@ interface Existing {
 type ListingStep = Step & { command: string };
 
 const MAX_SCALE = 8;
+const MAX_PRICE_SCALE = 10;
 const NAME = /^[A-Z0-9_.-]{1,16}$/;
-const DECIMAL = /^\d{1,10}(\.\d{1,8})?$/;
+const DECIMAL = /^\d{1,10}(\.\d{1,10})?$/;
 const PERCENT = /^-?\d{1,2}(\.\d{1,4})?$/; // a fee rate has six decimals
 /** The options of `lockstep admin` whose names differ from their parameters. */
 const OPTIONS: Record<string, string> = {
@@ -97,20 +103,32 @@ function toStep(command: string, method: Step["method"], path: string, parameter
 }
 
 /** An asset must have the same ID and scale on all clusters. `planned` holds the IDs that this listing already uses. */
-function chooseAsset(
+async function chooseAsset(
   listing: Listing,
   side: "base" | "quote",
-  { assets }: Existing,
+  { venue, assets }: Existing,
   planned: number[],
-): Asset {
+): Promise<{ asset: Asset; ceilings: Facts }> {
   const asset = readText(listing, `${side}Asset`, NAME);
   const known = assets.rows.find((row) => row.asset === asset);
   if (known) {
-    return { asset, assetId: known.assetId, scale: known.scale };
+    return { asset: { asset, assetId: known.assetId, scale: known.scale }, ceilings: [] };
   }
   check(assets.missing.length === 0, tView("needsAllClusters"));
   const assetId = firstFreeId([...assets.rows.map((row) => row.assetId), ...planned]);
-  return { asset, assetId, scale: Number(readText(listing, `${side}Scale`, /^[0-8]$/)) };
+  const given = {
+    scale: readText(listing, `${side}Scale`, /^[0-8]?$/),
+    supply: listing[`${side}Supply`],
+    usdPrice: listing[`${side}UsdPrice`],
+    // A proposed scale must fit the step size. readRules checks a chosen one.
+    stepSize: side === "base" && listing.baseScale === "" ? formatExact(readPositive(listing, "stepSize")) : "",
+  };
+  const { scale, ceilings } = await previewAsset(venue, {
+    asset,
+    ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== "")),
+    ...onCluster(listing.cluster),
+  });
+  return { asset: { asset, assetId, scale }, ceilings };
 }
 
 function readRules(listing: Listing, base: Asset, quote: Asset): Parameters {
@@ -120,7 +138,7 @@ function readRules(listing: Listing, base: Asset, quote: Asset): Parameters {
   const maker = parse(readText(listing, "makerFee", PERCENT));
   const taker = parse(readText(listing, "takerFee", PERCENT));
   const [priceScale, quantityScale] = [decimalsOf(tick), decimalsOf(step)];
-  const maxScales = listing.type === "spot" ? quote.scale + MAX_SCALE : MAX_SCALE;
+  const maxScales = listing.type === "spot" ? quote.scale + MAX_PRICE_SCALE : MAX_SCALE;
   check(quantityScale <= base.scale, `${tView("stepSize")}: ${tView("tooPrecise")}`);
   check(priceScale + quantityScale <= maxScales, `${tView("tickSize")}: ${tView("tooPrecise")}`);
   check(decimalsOf(minNotional) <= quote.scale, `${tView("minNotional")}: ${tView("tooPrecise")}`);
@@ -148,7 +166,7 @@ function readContract(listing: Listing): Parameters {
 }
 
 /** Throws an error whose message tells the operator what to correct. */
-export function planListing(listing: Listing, existing: Existing): Action {
+export async function planListing(listing: Listing, existing: Existing): Promise<Action> {
   const { venue, assets, markets } = existing;
   const { cluster } = listing;
   const isContract = listing.type === "perpetual";
@@ -156,8 +174,9 @@ export function planListing(listing: Listing, existing: Existing): Action {
     ![...assets.missing, ...markets.missing].some((item) => item.cluster === cluster),
     tView("targetMissing"),
   );
-  const base = chooseAsset(listing, "base", existing, []);
-  const quote = chooseAsset(listing, "quote", existing, [base.assetId]);
+  const { asset: base, ceilings: baseCeilings } = await chooseAsset(listing, "base", existing, []);
+  const { asset: quote, ceilings: quoteCeilings } = await chooseAsset(listing, "quote", existing, [base.assetId]);
+  const ceilings = [...baseCeilings, ...quoteCeilings];
   const symbol = `${base.asset}${quote.asset}${isContract ? ".P" : ""}`;
   check(
     base.asset !== quote.asset && (!isContract || quote.scale === MAX_SCALE),
@@ -176,13 +195,9 @@ export function planListing(listing: Listing, existing: Existing): Action {
   if (!exists) {
     const placement = cluster ? { symbolId: firstFreeId(symbols.map((row) => row.symbolId)), cluster } : {};
     const pair = { symbol, baseAsset: base.asset, quoteAsset: quote.asset };
-    steps.push(
-      toStep("symbol create", "POST", `${venue.api}/symbol`, {
-        ...pair,
-        ...readRules(listing, base, quote),
-        ...placement,
-      }),
-    );
+    const parameters = { ...pair, ...readRules(listing, base, quote), ...placement };
+    ceilings.push(...(await previewSymbol(venue, { ...parameters, baseScale: base.scale, quoteScale: quote.scale })));
+    steps.push(toStep("symbol create", "POST", `${venue.api}/symbol`, parameters));
   }
   if (isContract) {
     steps.push(toStep("contract set", "PUT", `${venue.api}/contract`, { symbol, ...readContract(listing) }));
@@ -192,6 +207,7 @@ export function planListing(listing: Listing, existing: Existing): Action {
     facts: [
       [tView("symbol"), symbol],
       [tView("newAssets"), newAssets.map(({ asset }) => asset).join(", ") || "–"],
+      ...ceilings,
     ],
     warning: tView(exists ? "onlyContractSpec" : "listingIsFinal"),
     command: steps.map((step) => step.command).join("\n\n"),

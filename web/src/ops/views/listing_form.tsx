@@ -13,6 +13,7 @@ interface Props extends Omit<ViewProps, "argument"> {
   onClose: () => void;
 }
 
+const SIDES = ["base", "quote"] as const;
 const STATUSES = ["TRADING", "POST_ONLY", "HALT"] as const;
 
 export function ListingForm({ venue, markets, onAction, onClose }: Props) {
@@ -32,18 +33,19 @@ export function ListingForm({ venue, markets, onAction, onClose }: Props) {
     quoteAsset: draft.quoteAsset.toUpperCase(),
   };
   const isNew = (name: string) => name !== "" && assets.value?.rows.every(({ asset }) => asset !== name);
+  const newSides = SIDES.filter((side) => isNew(listing[`${side}Asset`]));
   const change = (field: keyof Listing, value: string) => {
     setDraft((old) => ({ ...old, [field]: value.trim() }));
     setProblem("");
   };
-  const input = (field: keyof Listing, placeholder = "") => (
+  const input = (field: keyof Listing, placeholder = "", required = true) => (
     <label key={field}>
       {tView(field)}
       <input
         name={field}
         value={draft[field]}
         placeholder={placeholder}
-        required
+        required={required}
         autocomplete="off"
         spellcheck={false}
         onInput={(event) => change(field, event.currentTarget.value)}
@@ -71,10 +73,10 @@ export function ListingForm({ venue, markets, onAction, onClose }: Props) {
     </label>
   );
   const existing = assets.value && markets && { venue, assets: assets.value, markets };
-  const review = (event: Event) => {
+  const review = async (event: Event) => {
     event.preventDefault();
     try {
-      onAction(existing ? { ...planListing(listing, existing), onSuccess: onClose } : null);
+      onAction(existing ? { ...(await planListing(listing, existing)), onSuccess: onClose } : null);
     } catch (error) {
       setProblem(messageOf(error));
     }
@@ -88,9 +90,16 @@ export function ListingForm({ venue, markets, onAction, onClose }: Props) {
           {venue.scope === "allClusters" && select("cluster", clusters, String)}
           {input("baseAsset", "SOL")}
           {input("quoteAsset")}
-          {isNew(listing.baseAsset) && input("baseScale")}
-          {isNew(listing.quoteAsset) && input("quoteScale")}
         </div>
+        {newSides.length > 0 && (
+          <div class="form-row">
+            {newSides.flatMap((side) => [
+              input(`${side}Supply`, "", false),
+              input(`${side}UsdPrice`, "", false),
+              input(`${side}Scale`, tView("proposed"), false),
+            ])}
+          </div>
+        )}
         <div class="form-row">
           {input("tickSize")}
           {input("stepSize")}
