@@ -43,6 +43,8 @@ soak_custody() {
   LOCKSTEP_OFFSITE_ALL=1 counted_stage offsite ./dev test test_offsite
 }
 
+soak_markets() { LOCKSTEP_ALL_MARKETS=1 counted_stage markets ./dev test test_scales; }
+
 # Runs pytest directly, because the test runner would stop it after 30 minutes.
 soak_fix() {
   local pytest=(build/clients/python/bin/python -m pytest -qsx)
@@ -125,4 +127,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody markets fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
