@@ -3,23 +3,14 @@
 #include <cstdint>
 #include <string>
 
-#include "engine/book/slots.h"
 #include "engine/engine_parts.h"
 #include "engine/events/postings.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/ledger.h"
-#include "engine/state/migration_table.h"
 #include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 #include "lockstep_sbe/SymbolRole.h"
-#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {

@@ -4,10 +4,7 @@
 #include <array>
 #include <charconv>
 #include <cstddef>
-#include <cstdint>
 #include <cstring>
-#include <string>
-#include <string_view>
 
 #include "base/ascii.h"
 #include "base/assert.h"

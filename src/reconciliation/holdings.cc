@@ -6,20 +6,16 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "base/limits.h"
-#include "base/status.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/decimal.h"
 #include "protocol/timeline/timeline.h"
-#include "reconciliation/cluster_facts.h"
 #include "reconciliation/comparison.h"
 #include "reconciliation/fact_index.h"
-#include "reconciliation/reconciler.h"
 
 namespace lockstep {
 namespace {

@@ -4,21 +4,13 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <set>
 #include <string_view>
 #include <utility>
-#include <vector>
 
-#include "base/status.h"
 #include "base/time_units.h"
-#include "client/rest/rest_request.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/decimal.h"
-#include "protocol/timeline/timeline.h"
-#include "reconciliation/cluster_facts.h"
-#include "reconciliation/reconciler.h"
-#include "reconciliation/timeline_client.h"
 
 namespace lockstep {
 namespace {

@@ -2,21 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cstddef>
-#include <cstdint>
-#include <expected>
-#include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 
 #include "base/ascii.h"
 #include "base/os/text_encoding.h"
-#include "base/status.h"
 #include "base/strings.h"
-#include "tables/line_reader.h"
-#include "tables/numbers.h"
-#include "tables/row_fields.h"
 
 namespace lockstep {
 namespace {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <expected>
 #include <optional>
 #include <span>
@@ -12,9 +13,7 @@
 
 #include "apps/inspect/inspect_output.h"
 #include "base/ascii.h"
-#include "base/status.h"
 #include "base/strings.h"
-#include "liabilities/cut/consolidation.h"
 #include "protocol/decimal.h"
 #include "tables/line_reader.h"
 #include "tables/table_reader.h"

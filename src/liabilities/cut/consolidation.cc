@@ -10,16 +10,13 @@
 #include <vector>
 
 #include "base/int128.h"
-#include "base/status.h"
-#include "liabilities/cut/cluster_cut.h"
-#include #include "liabilities/proof_file.h"
-"engine/balance_sheet.h"
+#include "engine/balance_sheet.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/custody.h"
 #include "protocol/reference_data.h"
 
-    namespace lockstep {
+namespace lockstep {
 namespace {
 
 // Sorts by account, and adds up each account's rows.

@@ -11,8 +11,10 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "base/status.h"
+#include "base/strings.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
@@ -27,6 +29,7 @@
 #include "protocol/shape.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/text/text_schema.h"
+#include "protocol/trailing_record.h"
 
 namespace lockstep {
 namespace {
