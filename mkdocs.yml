@@ -86,6 +86,7 @@ nav:
       - Run:
           - docs/operations.md
           - Administration: docs/admin.md
+          - docs/scales.md
           - Delisting and renaming: docs/listings.md
           - The operations page: docs/web-ops.md
           - docs/logging.md

@@ -21,6 +21,8 @@
 #include "layout/layout.h"
 #include "layout/live_state.h"
 #include "layout/market_plan.h"
+#include "layout/market_terms.h"
+#include "scales/ceilings.h"
 
 namespace lockstep::setup {
 namespace {
@@ -294,7 +296,11 @@ class ChangePlanner {
 
 std::string ChangeStep::Text() const {
   if (kind == Kind::kAdmin) {
-    return fmt::format("lockstep admin {}", fmt::join(words, " "));
+    const std::string ceiling =
+        fmt::format("  # all accounts together can never hold more than {}",
+                    AssetCeiling(kNewAssetScale).Text());
+    return fmt::format("lockstep admin {}{}", fmt::join(words, " "),
+                       words.front() == "asset" ? ceiling : "");
   }
   if (kind == Kind::kRevokeKeys) {
     return "revoke the old API key of " + service_key;

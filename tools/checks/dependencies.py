@@ -66,7 +66,7 @@ LIBRARIES = {
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
-    "layout": "net net/web protocol auth routing backup node",
+    "layout": "net net/web protocol scales auth routing backup node",
     "apps": "net net/web protocol engine scales sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
             "auth_service backup log_replay planning tables traffic feeder importer demo liabilities liabilities/cut reconciliation coordinator node layout",
 }

@@ -256,7 +256,11 @@ test("a token with a huge supply gets a proposed scale, and its ceilings are sho
   await expectText(page, "#listing [role=alert]", /less than the supply .+ choose scale 3/);
   await fillListing(page, { baseScale: "" });
   await page.click("#listing [type=submit]");
-  await expectText(page, "dialog dl", /4,611,686,018,427,387\.903 \(1,844,674,407 USD\).+461,168,601\.8427387903/s);
+  await expectText(
+    page,
+    "dialog dl",
+    /4,611,686,018,427,387\.903 \(1,844,674,407 USD\).+461,168,601\.8427387903/s,
+  );
   await confirm(page);
   await expectText(page, "[data-row='/BTTUSDT']", /Trading\s+0\.0000000001\s+1\s/);
 });

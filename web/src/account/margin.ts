@@ -1,5 +1,5 @@
 // The margin arithmetic of a futures position, by the rules of docs/futures.md.
-import { AMOUNT_UNIT, roundDown, type Decimal, divide, min, multiply, ONE } from "../common/decimal.ts";
+import { AMOUNT_UNIT, type Decimal, divide, min, multiply, ONE, roundDown } from "../common/decimal.ts";
 
 export interface Position {
   /** Negative for a short position. */
@@ -64,7 +64,10 @@ export function liquidationPrice(
   const cost = multiply(amount, entryPrice);
   let found = 0n;
   for (const { floor, rate, deduction } of tiers) {
-    const price = roundDown(divide(cost - collateral - deduction, amount - multiply(abs(amount), rate)), AMOUNT_UNIT);
+    const price = roundDown(
+      divide(cost - collateral - deduction, amount - multiply(abs(amount), rate)),
+      AMOUNT_UNIT,
+    );
     if (price > 0n && multiply(abs(amount), price) >= floor) {
       found = price;
     }

@@ -5,7 +5,15 @@ import { adjustMargin } from "../account/futures_actions.ts";
 import { readSpec } from "../account/futures_queries.ts";
 import { liquidationPrice, removableMargin } from "../account/margin.ts";
 import { tTrade } from "../account/trade_texts.ts";
-import { AMOUNT_DECIMALS, formatExact, formatFixed, min, ONE, parseInput, roundDown } from "../common/decimal.ts";
+import {
+  AMOUNT_DECIMALS,
+  formatExact,
+  formatFixed,
+  min,
+  ONE,
+  parseInput,
+  roundDown,
+} from "../common/decimal.ts";
 import { t } from "../common/i18n.ts";
 import { useResource } from "../common/resource.ts";
 import { Field } from "../ticket/ticket_fields.tsx";

@@ -7,7 +7,14 @@ import type { WorkingType } from "../account/futures_rows.ts";
 import type { Side } from "../account/order.ts";
 import type { Rejection } from "../account/session.ts";
 import { markChanged } from "../common/changes.ts";
-import { AMOUNT_DECIMALS, type Decimal, formatFixed, parseInput, parsePriceOrPercent, roundDown } from "../common/decimal.ts";
+import {
+  AMOUNT_DECIMALS,
+  type Decimal,
+  formatFixed,
+  parseInput,
+  parsePriceOrPercent,
+  roundDown,
+} from "../common/decimal.ts";
 import { type Parameters, randomId } from "../common/sign.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";

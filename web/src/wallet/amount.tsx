@@ -1,5 +1,6 @@
 // Shows, reads and checks amounts.
-import { AMOUNT_DECIMALS,
+import {
+  AMOUNT_DECIMALS,
   type Decimal,
   decimalsOf,
   formatExact,

@@ -15,8 +15,14 @@ interface AssetPreview {
 
 const SYMBOL_CEILINGS = ["maxPrice", "maxQty", "maxNotional", "maxVolume"] as const;
 
-export async function previewAsset(venue: Venue, parameters: Parameters): Promise<{ scale: number; ceilings: Facts }> {
-  const { asset, scale, ceilings } = await operator.read<AssetPreview>(`${venue.api}/preview/asset`, parameters);
+export async function previewAsset(
+  venue: Venue,
+  parameters: Parameters,
+): Promise<{ scale: number; ceilings: Facts }> {
+  const { asset, scale, ceilings } = await operator.read<AssetPreview>(
+    `${venue.api}/preview/asset`,
+    parameters,
+  );
   const value = ceilings.maxTotalUsd === undefined ? "" : ` (${amount(ceilings.maxTotalUsd)} USD)`;
   return {
     scale,

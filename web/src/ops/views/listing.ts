@@ -121,7 +121,8 @@ async function chooseAsset(
     supply: listing[`${side}Supply`],
     usdPrice: listing[`${side}UsdPrice`],
     // A proposed scale must fit the step size. readRules checks a chosen one.
-    stepSize: side === "base" && listing.baseScale === "" ? formatExact(readPositive(listing, "stepSize")) : "",
+    stepSize:
+      side === "base" && listing.baseScale === "" ? formatExact(readPositive(listing, "stepSize")) : "",
   };
   const { scale, ceilings } = await previewAsset(venue, {
     asset,
@@ -175,7 +176,9 @@ export async function planListing(listing: Listing, existing: Existing): Promise
     tView("targetMissing"),
   );
   const { asset: base, ceilings: baseCeilings } = await chooseAsset(listing, "base", existing, []);
-  const { asset: quote, ceilings: quoteCeilings } = await chooseAsset(listing, "quote", existing, [base.assetId]);
+  const { asset: quote, ceilings: quoteCeilings } = await chooseAsset(listing, "quote", existing, [
+    base.assetId,
+  ]);
   const ceilings = [...baseCeilings, ...quoteCeilings];
   const symbol = `${base.asset}${quote.asset}${isContract ? ".P" : ""}`;
   check(
@@ -196,7 +199,9 @@ export async function planListing(listing: Listing, existing: Existing): Promise
     const placement = cluster ? { symbolId: firstFreeId(symbols.map((row) => row.symbolId)), cluster } : {};
     const pair = { symbol, baseAsset: base.asset, quoteAsset: quote.asset };
     const parameters = { ...pair, ...readRules(listing, base, quote), ...placement };
-    ceilings.push(...(await previewSymbol(venue, { ...parameters, baseScale: base.scale, quoteScale: quote.scale })));
+    ceilings.push(
+      ...(await previewSymbol(venue, { ...parameters, baseScale: base.scale, quoteScale: quote.scale })),
+    );
     steps.push(toStep("symbol create", "POST", `${venue.api}/symbol`, parameters));
   }
   if (isContract) {

@@ -57,7 +57,10 @@ export const tView = defineTexts({
   firstMark: ["First mark price", "初始标记价格"],
   fundAccountId: ["Insurance fund account", "保险基金账户"],
   invalid: ["this value is not valid.", "该值无效。"],
-  listingIsFinal: ["The symbol, the decimals and these ceilings cannot be changed later.", "交易对名称、精度及上述上限此后不可更改。"],
+  listingIsFinal: [
+    "The symbol, the decimals and these ceilings cannot be changed later.",
+    "交易对名称、精度及上述上限此后不可更改。",
+  ],
   listMarket: ["List a market", "上线市场"],
   makerFee: ["Maker fee (%)", "挂单费率（%）"],
   maxNotional: ["Ceiling of an order's notional", "单笔订单金额上限"],
