@@ -9,11 +9,12 @@ import { account } from "./account.ts";
 import { claimDemoFunds, expectDemoFunds } from "./demo_funds.ts";
 import { createGuest, guestName, openGuestSession, registerUser } from "./guest.ts";
 import { tLogin } from "./login_texts.ts";
-import { type AuthResult, type Rejection, Session } from "./session.ts";
+import { type AuthResult, type Rejection, redeemCode, Session } from "./session.ts";
 
 export const NEEDS_OTP_CODES = [-9104, -9105];
 export const NO_RESPONSE_CODES = [-1001, -1007];
 const REGISTRATION_CLOSED = -9108;
+const WRONG_ONE_TIME_CODE = -9118;
 
 /** Returns null if this origin does not offer `path`. Throws if the request fails, which proves nothing. */
 async function fetchOffer<T>(path: string): Promise<T | null> {
@@ -195,11 +196,18 @@ function GuestForm({ shared, submitsAtOnce, onSession }: GuestFormProps) {
 }
 
 function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession: OnSession }) {
-  const [isNew, setNew] = useState(false);
+  const [mode, setMode] = useState<"logIn" | "register" | "redeem">("logIn");
+  const isNew = mode !== "logIn";
   const { needsCode, rejection, isSent, submit } = useLogin(onSession);
   const open = async (form: FormData): Promise<AuthResult<Session>> => {
     const text = (field: string) => String(form.get(field) ?? "");
-    if (isNew) {
+    if (mode === "redeem") {
+      const response = await redeemCode(text("name"), text("oneTimeCode"), text("password"));
+      if ("rejection" in response) {
+        const { code, text: reason } = response.rejection;
+        return { rejection: { code, text: code === WRONG_ONE_TIME_CODE ? tLogin("wrongOneTimeCode") : reason } };
+      }
+    } else if (mode === "register") {
       const failure = await registerUser(text("name"), text("password"));
       // The registration may have succeeded although its response was lost.
       if (mayBeDemo && (!failure || NO_RESPONSE_CODES.includes(failure.code))) {
@@ -208,8 +216,8 @@ function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession:
       if (failure) {
         return { rejection: failure };
       }
-      setNew(false);
     }
+    setMode("logIn");
     return Session.logIn(text("name"), text("password"), text("code"));
   };
   return (
@@ -231,8 +239,14 @@ function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession:
           minLength={3}
         />
       </label>
+      {mode === "redeem" && (
+        <label>
+          {tLogin("oneTimeCode")}
+          <input name="oneTimeCode" autocomplete="off" spellcheck={false} required />
+        </label>
+      )}
       <label>
-        {t("password")}
+        {mode === "redeem" ? tLogin("newPassword") : t("password")}
         <input
           type="password"
           name="password"
@@ -246,11 +260,16 @@ function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession:
       {isNew && <p class="soft">{t("passwordHelp")}</p>}
       {!isSecureContext && <p class="warn">{t("notSecure")}</p>}
       <button type="submit" disabled={isSent}>
-        {t(isNew ? "register" : "logIn")}
+        {mode === "redeem" ? tLogin("setPassword") : t(mode)}
       </button>
-      <button type="button" class="link" id="toggle-register" onClick={() => setNew(!isNew)}>
+      <button type="button" class="link" id="toggle-register" onClick={() => setMode(isNew ? "logIn" : "register")}>
         {t(isNew ? "haveAccount" : "register")}
       </button>
+      {!isNew && (
+        <button type="button" class="link" id="redeem-code" onClick={() => setMode("redeem")}>
+          {tLogin("haveOneTimeCode")}
+        </button>
+      )}
     </form>
   );
 }

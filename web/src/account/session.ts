@@ -55,6 +55,11 @@ export function register(name: string, password: string): Promise<AuthResult<unk
   return request("POST", "user", { name, password });
 }
 
+/** Sets the password of a user who was imported, or whose password support has reset. */
+export function redeemCode(name: string, code: string, newPassword: string): Promise<AuthResult<unknown>> {
+  return request("POST", "password", { name, oneTimeCode: plainCode(code), newPassword });
+}
+
 export class Session {
   /** Called with each new access token, before the old one expires. */
   onToken: (token: string) => void = () => undefined;

@@ -1,6 +1,9 @@
 // Admin actions as data: the requests of docs/admin.md and docs/operations.md, and what the operator confirms.
 import type { Parameters } from "../../common/sign.ts";
 import { COORDINATOR_API } from "./operator.ts";
+import type { Reply } from "./signed_request.ts";
+
+export type Fact = [name: string, value: string];
 
 export interface Step {
   /** Names the step in a report, if the action has several. */
@@ -10,12 +13,14 @@ export interface Step {
   parameters: Parameters;
   /** The endpoint ignores nonces, so the page must not retry it. */
   isUnrepeatable?: boolean;
+  /** Reads the response. The dialog then stays open, and shows the result. */
+  result?: (reply: Reply) => Fact[];
 }
 
 export interface Action {
   title?: string;
   /** What the operator should check before confirming. */
-  facts?: [name: string, value: string][];
+  facts?: Fact[];
   warning?: string;
   /** The equivalent command lines. */
   command: string;

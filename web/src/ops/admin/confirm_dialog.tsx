@@ -1,7 +1,7 @@
 import { useRef, useState } from "preact/hooks";
 import { Dialog } from "../../common/dialogs.tsx";
 import { tOps } from "../i18n.ts";
-import type { Action, Step } from "./actions.ts";
+import type { Action, Fact, Step } from "./actions.ts";
 import { runAction } from "./run_action.ts";
 import { tAdmin } from "./texts.ts";
 
@@ -12,18 +12,28 @@ export function ConfirmDialog({ action, onClose }: { action: Action; onClose: ()
   const [isRunning, setRunning] = useState(false);
   const [openings, setOpenings] = useState(0);
   const done = useRef(new Set<Step>());
+  const results = useRef<Fact[]>([]);
   const run = async () => {
     setRunning(true);
     setProblems([]);
-    const found = await runAction(action, done.current);
+    const found = await runAction(action, done.current, results.current);
     setRunning(false);
     setProblems(found);
-    if (found.length === 0) {
+    if (found.length === 0 && results.current.length === 0) {
       onClose();
     }
   };
   // Closing cannot stop a running action, and would hide its outcome, so the dialog opens again.
   const close = () => (isRunning ? setOpenings(openings + 1) : onClose());
+  if (!isRunning && problems.length === 0 && results.current.length > 0) {
+    return (
+      <Dialog key="result" title={action.title ?? tOps("confirmTitle")} onClose={onClose}>
+        <div class="confirm" id="action-result" role="status">
+          <Facts facts={results.current} />
+        </div>
+      </Dialog>
+    );
+  }
   return (
     <Dialog key={openings} title={action.title ?? tOps("confirmTitle")} onClose={close}>
       <form
@@ -33,16 +43,7 @@ export function ConfirmDialog({ action, onClose }: { action: Action; onClose: ()
           void run();
         }}
       >
-        {action.facts && (
-          <dl>
-            {action.facts.map(([name, value]) => (
-              <div key={name}>
-                <dt class="soft">{name}</dt>
-                <dd>{value}</dd>
-              </div>
-            ))}
-          </dl>
-        )}
+        {action.facts && <Facts facts={action.facts} />}
         {action.warning && <p class="warn">{action.warning}</p>}
         <code>{action.command}</code>
         {action.confirmation && (
@@ -70,5 +71,18 @@ export function ConfirmDialog({ action, onClose }: { action: Action; onClose: ()
         </button>
       </form>
     </Dialog>
+  );
+}
+
+function Facts({ facts }: { facts: Fact[] }) {
+  return (
+    <dl>
+      {facts.map(([name, value]) => (
+        <div key={name}>
+          <dt class="soft">{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }

@@ -2,7 +2,7 @@
 import { markChanged } from "../../common/changes.ts";
 import { retryDelayMs } from "../../common/resource.ts";
 import { randomId } from "../../common/sign.ts";
-import type { Action, Step } from "./actions.ts";
+import type { Action, Fact, Step } from "./actions.ts";
 import { operator } from "./operator.ts";
 import { CLUSTER_DOWN, isRejection, messageOf, parseReply, sleep } from "./signed_request.ts";
 import { tAdmin } from "./texts.ts";
@@ -36,12 +36,14 @@ export function describeUndone({ remainingPositions, clusters = [] }: StepRespon
   });
 }
 
-async function runStep({ method, path, parameters, isUnrepeatable }: Step): Promise<string[]> {
+async function runStep({ method, path, parameters, isUnrepeatable, result }: Step, results: Fact[]): Promise<string[]> {
   const nonce = randomId();
   const deadline = Date.now() + RETRY_MS;
   for (let attempt = 1; ; attempt++) {
     try {
-      return describeUndone(parseReply(await operator.send(method, path, { ...parameters, nonce })));
+      const reply = await operator.send(method, path, { ...parameters, nonce });
+      results.push(...(result?.(reply) ?? []));
+      return describeUndone(parseReply(reply));
     } catch (error) {
       if (isRejection(error)) {
         const reason = error.code === NEEDS_OTHER_APPROVER ? tAdmin("otherApprover") : error.message;
@@ -57,11 +59,11 @@ async function runStep({ method, path, parameters, isUnrepeatable }: Step): Prom
 }
 
 /** Runs the steps that are not in `done`, and adds those that succeed. Returns the problems; none means success. */
-export async function runAction(action: Action, done = new Set<Step>()): Promise<string[]> {
+export async function runAction(action: Action, done = new Set<Step>(), results: Fact[] = []): Promise<string[]> {
   const problems: string[] = [];
   for (const step of action.steps.filter((item) => !done.has(item))) {
     const isSkipped = problems.length > 0 && !action.hasIndependentSteps;
-    const undone = isSkipped ? [tAdmin("notSent")] : await runStep(step);
+    const undone = isSkipped ? [tAdmin("notSent")] : await runStep(step, results);
     problems.push(...undone.map((text) => (step.label ? `${step.label} · ${text}` : text)));
     if (undone.length === 0) {
       done.add(step);

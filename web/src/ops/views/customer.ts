@@ -1,8 +1,9 @@
 // Finds a customer and the customer's accounts, and builds the actions on them, as `lockstep admin customer` does.
-import type { Action, Step } from "../admin/actions.ts";
+import { formatDateTime } from "../../common/time.ts";
+import type { Action, Fact, Step } from "../admin/actions.ts";
 import { COORDINATOR_API, operator } from "../admin/operator.ts";
 import { onCluster } from "../admin/reads.tsx";
-import { isRejection, messageOf } from "../admin/signed_request.ts";
+import { isRejection, messageOf, parseReply, type Reply } from "../admin/signed_request.ts";
 import type { Venue } from "../admin/venue.ts";
 import { tOps } from "../i18n.ts";
 import { tView } from "./texts.ts";
@@ -12,6 +13,8 @@ export interface User {
   createdAt: number;
   isDisabled: boolean;
   hasAuthenticator: boolean;
+  hasPassword: boolean;
+  roles: string[];
   accounts: { accountId: string; label: string }[];
   keys: {
     apiKey: string;
@@ -64,16 +67,18 @@ export interface AccountOverview {
 const NO_SUCH_ACCOUNT = -9001;
 const NO_SUCH_USER = [-9101, -9109]; // an invalid name, an unknown one
 
+const customerPath = () =>
+  operator.profile?.hasAuthService ? `${COORDINATOR_API}/customer` : "/auth/v1/customer";
+
 /**
  * `query` is an account ID or a name; a leading @ marks a name. An ID is found even without the Auth service, because a
  * freeze must not wait for that service.
  */
 export async function findCustomer(query: string): Promise<Customer> {
   const isId = /^\d{1,19}$/.test(query);
-  const path = operator.profile?.hasAuthService ? `${COORDINATOR_API}/customer` : "/auth/v1/customer";
   try {
     const user = await operator.read<User>(
-      path,
+      customerPath(),
       isId ? { accountId: query } : { name: query.replace(/^@/, "") },
     );
     return { user, accountIds: user.accounts.map(({ accountId }) => accountId), lookupError: "" };
@@ -155,5 +160,36 @@ export function customerAction(
     })),
     hasIndependentSteps: true,
     ...(command === "close-positions" ? { confirmation: "CLOSE" } : {}),
+  };
+}
+
+export type ResetCommand = "reset-password" | "reset-authenticator";
+
+function describeCode(reply: Reply): Fact[] {
+  const { oneTimeCode, codeExpiresAt } = parseReply<{ oneTimeCode: string; codeExpiresAt: number }>(reply);
+  return [
+    [tView("oneTimeCode"), oneTimeCode],
+    [tView("expires"), `${formatDateTime(codeExpiresAt)} UTC`],
+    [tView("nextStep"), tView("handOverCode")],
+  ];
+}
+
+export function resetAction({ name }: User, command: ResetCommand): Action {
+  const isPassword = command === "reset-password";
+  return {
+    title: tView(command),
+    facts: [[tView("customer"), name]],
+    warning: `${tView("verifyIdentity")} ${tView(`${command}-effect`)}`,
+    command: `lockstep admin customer ${command} --name -- ${name}`,
+    steps: [
+      {
+        method: "POST",
+        path: `${customerPath()}/reset`,
+        parameters: { name, what: isPassword ? "PASSWORD" : "AUTHENTICATOR" },
+        isUnrepeatable: true,
+        ...(isPassword && { result: describeCode }),
+      },
+    ],
+    confirmation: "RESET",
   };
 }

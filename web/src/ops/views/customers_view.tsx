@@ -14,6 +14,8 @@ import {
   customerAction,
   findCustomer,
   loadAccounts,
+  type ResetCommand,
+  resetAction,
 } from "./customer.ts";
 import { KeysPanel, OrdersPanel, PositionsPanel, WalletsPanel } from "./customer_panels.tsx";
 import { StatementPanel } from "./statement_panel.tsx";
@@ -113,12 +115,22 @@ function CustomerDetails({
       {tView(command)}
     </button>
   );
-  const controls = operator.may("RISK") && accounts.state !== "loading" && (
+  const resetButton = (command: ResetCommand) =>
+    user && (
+      <button type="button" class="small" id={command} onClick={() => onAction(resetAction(user, command))}>
+        {tView(command)}
+      </button>
+    );
+  const mayReset = operator.may("SUPPORT") && user?.roles.length === 0;
+  const mayAct = operator.may("RISK") && accounts.state !== "loading";
+  const controls = (mayReset || mayAct) && (
     <>
-      {button("cancel-orders")}
-      {button("close-positions")}
-      {mayBe("DISABLED") && button("unfreeze")}
-      {mayBe("ACTIVE") && button("freeze")}
+      {mayReset && resetButton("reset-password")}
+      {mayReset && user?.hasAuthenticator && resetButton("reset-authenticator")}
+      {mayAct && button("cancel-orders")}
+      {mayAct && button("close-positions")}
+      {mayAct && mayBe("DISABLED") && button("unfreeze")}
+      {mayAct && mayBe("ACTIVE") && button("freeze")}
     </>
   );
   return (
@@ -128,6 +140,7 @@ function CustomerDetails({
           <p class="remark soft">
             {tView("registered")} {formatDateTime(user.createdAt)} UTC ·{" "}
             {tView(user.hasAuthenticator ? "twoFactorOn" : "twoFactorOff")}
+            {user.hasPassword === false && ` · ${tView("noPassword")}`}
             {user.isDisabled && <span class="bad"> · {tView("loginDisabled")}</span>}
           </p>
         )}

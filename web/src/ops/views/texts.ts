@@ -107,6 +107,24 @@ export const tView = defineTexts({
     "This cancels all open orders, including TP/SL.",
     "将撤销全部当前委托，包括止盈止损。",
   ],
+  "reset-password": ["Reset password", "重置密码"],
+  "reset-password-effect": [
+    "The password stops working, all sessions end, and withdrawals are suspended for 24 hours.",
+    "原密码将失效，所有会话将结束，提现暂停 24 小时。",
+  ],
+  "reset-authenticator": ["Reset authenticator", "重置验证器"],
+  "reset-authenticator-effect": [
+    "The password alone then logs in. All sessions end, and withdrawals are suspended for 24 hours.",
+    "此后仅凭密码即可登录。所有会话将结束，提现暂停 24 小时。",
+  ],
+  verifyIdentity: ["Verify the customer's identity first.", "请先核实客户身份。"],
+  oneTimeCode: ["One-time code", "一次性代码"],
+  nextStep: ["Next", "下一步"],
+  handOverCode: [
+    "Give the code to the customer, who enters it on the login page. It is shown only now.",
+    "请将代码交给客户，由其在登录页输入。代码仅显示这一次。",
+  ],
+  noPassword: ["no password yet", "尚未设置密码"],
   "close-positions": ["Close positions", "全部平仓"],
   "close-positions-effect": [
     "This closes all positions at market, and cannot be undone.",
