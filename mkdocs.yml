@@ -94,6 +94,7 @@ nav:
           - docs/overload.md
       - Account for money:
           - docs/custody.md
+          - docs/import.md
           - docs/ledger.md
           - docs/inspect.md
           - docs/liabilities.md

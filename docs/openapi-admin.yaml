@@ -1863,6 +1863,89 @@ paths:
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import:
+    get:
+      summary: What an import needs to know (docs/import.md)
+      parameters:
+        - {name: what, in: query, description: 'Default: ROOM', schema: {type: string, enum: [ROOM, BALANCES, ADDRESSES]}}
+        - {name: name, in: query, description: 'Required for BALANCES: the import''s name', schema: {type: string, maxLength: 16}}
+        - {name: from, in: query, description: The previous page's `next`, schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportState'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/approval:
+    post:
+      summary: Approve a plan of opening balances. With any threshold for a second operator, two operators must send it
+      parameters:
+        - {name: plan, in: query, required: true, description: 'See "The requests" in docs/import.md', schema: {type: string, pattern: '^[0-9A-Fa-f]{32}$'}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/balances:
+    post:
+      summary: Credit a batch of an approved plan, once for each account and asset. If the engine rejects a row, the others stay
+      parameters:
+        - {name: name, in: query, required: true, description: The import's name, schema: {type: string, maxLength: 16}}
+        - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,asset,amount`, separated by semicolons', schema: {type: string}}
+        - {name: proof, in: query, description: 'The batch''s siblings in the plan''s tree, from the leaf up', schema: {type: string, pattern: '^([0-9A-Fa-f]{32})+$'}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/addresses:
+    post:
+      summary: Give accounts their deposit addresses. If the engine rejects a row, the others stay
+      parameters:
+        - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,network,address,tag`, separated by semicolons', schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/overview:
     get:
       summary: An account's balances, open orders, futures wallet and positions
@@ -2730,6 +2813,59 @@ components:
         asset: {type: string}
         amount: {$ref: '#/components/schemas/Decimal'}
         accountId: {type: integer, format: int64}
+    ImportAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        plan: {type: string}
+        rows: {type: integer}
+    ImportState:
+      type: object
+      additionalProperties: false
+      description: For ROOM, the numbers are the free rows of the pools and tables
+      properties:
+        rules: {type: integer}
+        accounts: {type: integer}
+        receipts: {type: integer}
+        assets: {type: integer}
+        symbols: {type: integer}
+        addressRows: {type: integer}
+        deposits:
+          type: array
+          description: What can still be credited below each asset's ceiling
+          items:
+            type: object
+            additionalProperties: false
+            required: [asset, amount]
+            properties:
+              asset: {type: string}
+              amount: {$ref: '#/components/schemas/Decimal'}
+        balances:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [accountId, asset, amount]
+            properties:
+              accountId: {type: integer, format: int64}
+              asset: {type: string}
+              amount: {$ref: '#/components/schemas/Decimal'}
+        addresses:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [accountId, network, address, addressTag]
+            properties:
+              accountId: {type: integer, format: int64, description: 0 for an unused address}
+              network: {type: string}
+              address: {type: string}
+              addressTag: {type: string}
+        next: {type: integer, format: int64, description: Absent on the last page. An earlier page can be empty}
     AccountOverview:
       type: object
       additionalProperties: false

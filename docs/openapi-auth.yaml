@@ -129,6 +129,29 @@ paths:
         '403': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
   /auth/v1/password:
+    post:
+      operationId: redeemCode
+      summary: Set the password with a one-time code from an import or from support
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, oneTimeCode, newPassword]
+              properties:
+                name: {$ref: '#/components/schemas/Name'}
+                oneTimeCode: {type: string, description: 'Letter case, spaces and dashes do not matter'}
+                newPassword: {$ref: '#/components/schemas/Password'}
+      responses:
+        '200': {$ref: '#/components/responses/Done'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '429': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
     put:
       operationId: changePassword
       summary: Change the password and end all other sessions
@@ -275,6 +298,79 @@ paths:
         '401': {$ref: '#/components/responses/Refused'}
         '403': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /auth/v1/customer/reset:
+    post:
+      operationId: resetCustomer
+      summary: Reset the password or the authenticator of a user without a role. Needs SUPPORT or ADMIN
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - {name: name, in: query, description: Send either this or accountId, schema: {$ref: '#/components/schemas/Name'}}
+        - {name: accountId, in: query, schema: {type: integer}}
+        - {name: what, in: query, required: true, schema: {type: string, enum: [PASSWORD, AUTHENTICATOR]}}
+      responses:
+        '200':
+          description: The user's sessions have ended, and withdrawals are suspended
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [act, name, withdrawalsHeldUntil]
+                properties:
+                  act: {type: string, enum: [RESET_PASSWORD, RESET_AUTHENTICATOR]}
+                  name: {$ref: '#/components/schemas/Name'}
+                  oneTimeCode: {type: string, description: For a password. It is shown only once}
+                  codeExpiresAt: {$ref: '#/components/schemas/Time'}
+                  withdrawalsHeldUntil: {$ref: '#/components/schemas/Time'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '429': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /auth/v1/import:
+    get:
+      operationId: showUsersForImport
+      summary: Up to 1,000 users, sorted by name. An empty page is the last. Needs ADMIN
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - {name: after, in: query, description: The last name of the previous page, schema: {$ref: '#/components/schemas/Name'}}
+      responses:
+        '200': {$ref: '#/components/responses/ImportUsers'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: importUsers
+      summary: Create the users that do not exist, without passwords. It is safe to repeat. Needs ADMIN
+      description: The parameters may also be a form-encoded body. After an error, some of the users may exist
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - {name: name, in: query, required: true, description: The import's name, schema: {type: string, maxLength: 16}}
+        - name: users
+          in: query
+          required: true
+          description: >-
+            Up to 1,000 entries `name:hash`, separated by commas. The hash is the first 32 hexadecimal digits of BLAKE2b-256 over `name:code`,
+            in lower case and without the code's dashes. A code has 16 random characters of base32
+          schema: {type: string}
+        - {name: codeDays, in: query, required: true, schema: {type: integer, minimum: 1, maximum: 365}}
+        - {name: newCodes, in: query, description: Also replace the codes of this import's users that await one, schema: {type: boolean}}
+      responses:
+        '200': {$ref: '#/components/responses/ImportUsers'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /auth/v1/keys:
     get:
@@ -487,10 +583,11 @@ components:
     Customer:
       type: object
       additionalProperties: false
-      required: [name, createdAt, isOperator, roles, hasAuthenticator, recoveryCodesLeft, accounts, isDisabled, keys]
+      required: [name, createdAt, isOperator, roles, hasAuthenticator, recoveryCodesLeft, accounts, isDisabled, hasPassword, keys]
       properties:
         <<: *userProperties
         isDisabled: {type: boolean, description: 'The user cannot log in, and all keys are suspended'}
+        hasPassword: {type: boolean, description: 'False after an import or a reset, until the user sets one'}
         keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
     Error:
       type: object
@@ -500,6 +597,29 @@ components:
         code: {type: integer, minimum: -9199, maximum: -9101}
         msg: {type: string}
   responses:
+    ImportUsers:
+      description: The users as the store has them
+      content:
+        application/json:
+          schema:
+            type: object
+            additionalProperties: false
+            required: [users]
+            properties:
+              room: {type: integer, description: 'For a store in the log: about how many more users fit'}
+              users:
+                type: array
+                items:
+                  type: object
+                  additionalProperties: false
+                  required: [name, accountId, import, awaitsCode, codeId, codeExpiresAt]
+                  properties:
+                    name: {$ref: '#/components/schemas/Name'}
+                    accountId: {type: integer}
+                    import: {type: string, description: The import that created the user; empty for any other user}
+                    awaitsCode: {type: boolean, description: 'Imported, and has neither a password nor a code from support'}
+                    codeId: {type: string, description: The first 8 digits of the valid code's hash; empty if there is none}
+                    codeExpiresAt: {$ref: '#/components/schemas/Time'}
     Done:
       description: Success
       content:

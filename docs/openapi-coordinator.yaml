@@ -160,6 +160,24 @@ paths:
         '403': {$ref: '#/components/responses/Refused'}
         '404': {description: 'No such user (-9109), or the Coordinator runs without --auth'}
         '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/customer/reset:
+    post:
+      operationId: resetCustomer
+      summary: Forwards POST /auth/v1/customer/reset (openapi-auth.yaml) in the same way
+      parameters:
+        - {name: name, in: query, schema: {type: string}}
+        - {name: accountId, in: query, schema: {type: integer, format: int64}}
+        - {name: what, in: query, required: true, schema: {type: string, enum: [PASSWORD, AUTHENTICATOR]}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: 'The same response as in openapi-auth.yaml'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {description: 'No such user (-9109), or the Coordinator runs without --auth'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /coordinator/v1/cluster:
     put:
       operationId: setCluster
