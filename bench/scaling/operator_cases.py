@@ -7,6 +7,7 @@ from typing import Any
 
 from binary_client import BinaryClient
 from case_runner import CaseRunner
+from opening_plan import leaf
 from sized_venue import FEEDS, FIRST_ACCOUNT, PRICE, UNIT
 
 NEW_IDS = itertools.count(5000)  # of assets, symbols and accounts
@@ -87,6 +88,17 @@ def custody(run: CaseRunner) -> None:
     run.call("DELETE /admin/v1/custody/withdrawal-address", **owner, **address)
 
 
+def opening(run: CaseRunner) -> None:
+    account = next(NEW_IDS)
+    run.venue.ask("admin", "POST /admin/v1/account", accountId=account)
+    run.venue.ask("admin", "PUT /admin/v1/custody/terms", asset="USDT", network="OLD")
+    rows = f"{account},USDT,1"
+    run.call("POST /admin/v1/import/approval", plan=leaf("old", rows))
+    run.call("POST /admin/v1/import/balances", name="old", rows=rows)
+    run.call("POST /admin/v1/import/addresses", rows=f"{account},OLD,old{account},")
+    run.call("GET /admin/v1/import", what="BALANCES", name="old")
+
+
 def transfers(run: CaseRunner) -> None:
     """The exchange receives its own transfers, as if from another cluster."""
     cluster = f"T{next(NEW_IDS)}"
@@ -118,4 +130,4 @@ def migration(run: CaseRunner) -> None:
     step(2, "OPEN_IMPORTED", parts=frozen["parts"], hash=frozen["hash"])
 
 
-ROUNDS = (markets, accounts, binary_commands, custody, transfers, migration)
+ROUNDS = (markets, accounts, binary_commands, custody, opening, transfers, migration)

@@ -63,6 +63,11 @@ def new_user(run: CaseRunner) -> None:
         call(f"GET /{path}")
     run.read("GET /auth/v1/customer", "support", name=login["name"])
     call("DELETE /auth/v1/session")
+    moved = f"moved{next(NEW_IDS)}"
+    run.call("POST /auth/v1/import", "operator", name="old", users=f"{moved}:{'0' * 32}", codeDays=1)
+    run.call("GET /auth/v1/import", "operator", after=moved)
+    reset = run.call("POST /auth/v1/customer/reset", "support", name=moved, what="PASSWORD")
+    call("POST /auth/v1/password", name=moved, oneTimeCode=reset["oneTimeCode"], newPassword=PASSWORD)
 
 
 def nodes(rest: str, sbe: str) -> str:
@@ -125,6 +130,7 @@ def map_reads(run: CaseRunner) -> None:
 
     run.measure("GET /coordinator/v1/map/stream", first_event)
     run.read("GET /coordinator/v1/customer", "support", name="sam")
+    run.read("POST /coordinator/v1/customer/reset", "support", accountId=run.venue.ids["user"], what="PASSWORD")
     for path in ("map", "nodes", "exchangeInfo", "moves", "audit", "operator", "actions"):
         run.read(f"GET /coordinator/v1/{path}")
 

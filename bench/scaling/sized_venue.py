@@ -115,9 +115,10 @@ class SizedVenue(contextlib.ExitStack):
         store = ("--data", self.folder / "auth")
         store[1].mkdir(0o700)
         self.run("auth", "feed-secret", self.secret)
-        self.run("auth", *store, "user", "create", "sam", "--roles", "SUPPORT")
-        key, secret = (line.split("=")[1] for line in self.run("auth", *store, "key", "create", "sam", "--permissions", "SUPPORT").split())
-        self.keys["support"] = {"apiKey": key, "apiSecret": secret}
+        for who, name, role in (("support", "sam", "SUPPORT"), ("operator", "olga", "ADMIN")):
+            self.run("auth", *store, "user", "create", name, "--roles", role)
+            key, secret = (line.split("=")[1] for line in self.run("auth", *store, "key", "create", name, "--permissions", role).split())
+            self.keys[who] = {"apiKey": key, "apiSecret": secret}
         self.launch("auth", "serve", *store, "--listen", self.auth, "--feed-secret", self.secret)
         self.settings |= {"auth.service": self.auth, "auth.secret": str(self.secret)}
 

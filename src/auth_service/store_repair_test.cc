@@ -11,6 +11,7 @@
 
 #include "auth/feed/key_feed.h"
 #include "auth_service/feed_service.h"
+#include "auth_service/operators/customer_reset.h"
 #include "auth_service/service_fixture_for_test.h"
 
 namespace lockstep {
@@ -176,6 +177,27 @@ TEST_F(StoreRepairTest, AReplacedPasswordStaysInvalidEvenIfAThiefChangesItFirst)
   ASSERT_TRUE(users().ResetPassword(caller_, "alice", "set by an operator", false));
   Connect();
   EXPECT_TRUE(users().LogIn(caller_, "alice", "set by an operator", ""));
+}
+
+TEST_F(StoreRepairTest, AOneTimeCodeThatWasUsedOrReplacedStaysInvalid) {
+  const auto reset = [this](const std::string& name) {
+    return ResetCustomer(service_->vault(), caller_, {.user = name}).value().code;
+  };
+  NewUser("bob");
+  NewUser("dora");
+  const std::string used = reset("alice");
+  const std::string replaced = reset("bob");
+  const std::string waiting = reset("dora");
+  BackUp();
+  ASSERT_TRUE(users().RedeemPasswordCode(caller_, "alice", used, kPassword));
+  reset("bob");
+  LoseStore();
+  ASSERT_TRUE(users().RedeemPasswordCode(caller_, "alice", used, "chosen by the thief"));
+
+  Connect();
+  EXPECT_EQ(Code(users().LogIn(caller_, "alice", "chosen by the thief", "")), -9103);
+  EXPECT_EQ(Code(users().RedeemPasswordCode(caller_, "bob", replaced, kPassword)), -9118);
+  EXPECT_TRUE(users().RedeemPasswordCode(caller_, "dora", waiting, kPassword));
 }
 
 TEST_F(StoreRepairTest, APasswordAloneDoesNotLogInAfterItsAuthenticatorIsLost) {

@@ -95,6 +95,13 @@ void SetPassword(User& user, std::string hash) {
   user.is_new = false;
 }
 
+bool IsPrivileged(Vault::Transaction& transaction, const User& user) {
+  return RolesOf(user) != 0 || std::ranges::any_of(user.keys, [&](const std::string& api_key) {
+           const auto key = ReadKeyRecord(transaction, api_key);
+           return key && (key->permissions & kPermissionFeed) != 0;
+         });
+}
+
 bool HasValidPasswordCode(Vault::Transaction& transaction, const User& user) {
   // A log that has gone back may have forgotten that the code was used.
   const PasswordCode& code = user.password_code;

@@ -40,6 +40,8 @@ void NoteCredentialChange(User& user, std::int64_t time_ms);
 void AnnounceNewCredentials(Vault::Transaction& transaction, User& user, std::int64_t hold_ms = 0);
 // Also ends the user's one-time code. An empty hash leaves the user without a password.
 void SetPassword(User& user, std::string hash);
+// Whether the user has a role or a price feed's key. Only the command line sets such a password.
+[[nodiscard]] bool IsPrivileged(Vault::Transaction& transaction, const User& user);
 [[nodiscard]] bool HasValidPasswordCode(Vault::Transaction& transaction, const User& user);
 // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
 void SetUserDisabled(Vault::Transaction& transaction, User& user, bool disabled);

@@ -11,7 +11,6 @@
 #include "auth_service/credentials/password_code.h"
 #include "auth_service/credentials/totp.h"
 #include "auth_service/user_changes.h"
-#include "auth_service/user_roles.h"
 #include "auth_service/user_service.h"
 #include "base/hex.h"
 #include "base/time_units.h"
@@ -162,7 +161,7 @@ AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, st
                         MakeAuthError(AuthErrorKind::kWrongOneTimeCode));
     }
     // Whoever issued the code may still know it, and must not gain a role that was granted since.
-    if (RolesOf(user) != 0) {
+    if (IsPrivileged(transaction, user)) {
       return LogRefused(transaction, caller, "REDEEM_CODE", user_name,
                         MakeAuthError(AuthErrorKind::kNotAllowed,
                                       "An operator's password is set on the Auth host."));

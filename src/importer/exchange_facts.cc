@@ -104,7 +104,7 @@ Status ReadRoomOf(const ImportVenue& venue, const std::string& cluster, Exchange
         rules = reader.Number("rules");
         facts.clusters[cluster].room = {.accounts = reader.Number("accounts"),
                                         .receipts = reader.Number("receipts"),
-                                        .addresses = reader.Number("addresses"),
+                                        .addresses = reader.Number("addressRows"),
                                         .assets = reader.Number("assets"),
                                         .symbols = reader.Number("symbols")};
         if (cluster == facts.home) {

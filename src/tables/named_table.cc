@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <optional>
 #include <utility>
 
 #include "base/ascii.h"
@@ -73,6 +72,12 @@ std::size_t FilledFields(const TextFields& fields) {
     --count;
   }
   return count;
+}
+
+bool MayHaveSplitNumber(const TextFields& fields) {
+  return std::ranges::adjacent_find(fields, [](const std::string& left, const std::string& right) {
+           return !left.empty() && !right.empty() && IsDigit(left.back()) && IsDigit(right.front());
+         }) != fields.end();
 }
 
 bool IsAliasOf(const NamedColumn& column, std::string_view heading) {
@@ -210,11 +215,11 @@ class NamedTableReader {
   }
 
   // Returns empty if the row's fields are where the header says. A comma within a number moves them.
-  [[nodiscard]] std::string CheckWidth(const TextFields& fields) {
-    first_width_ = first_width_.value_or(fields.size());
+  [[nodiscard]] std::string CheckWidth(const TextFields& fields) const {
     const bool has_commas = table_.separator == ',';
-    const bool is_long = FilledFields(fields) > FilledFields(header_) ||
-                         (has_commas && fields.size() > std::max(header_.size(), *first_width_));
+    const bool is_long =
+        FilledFields(fields) > FilledFields(header_) ||
+        (has_commas && fields.size() > header_.size() && MayHaveSplitNumber(fields));
     bool is_short = false;
     for (std::size_t place = fields.size(); has_commas && place < header_.size(); ++place) {
       is_short = is_short || (!header_[place].empty() && std::ranges::count(places_, place) == 0);
@@ -261,7 +266,6 @@ class NamedTableReader {
   std::vector<std::pair<std::uint64_t, std::string>> titles_;  // with their line numbers
   TextFields header_;
   std::vector<std::size_t> places_;  // of each column in header_
-  std::optional<std::size_t> first_width_;
   NamedTable table_;
 };
 

@@ -29,6 +29,7 @@ ORDER = {"side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01
 OTO = ("symbol", "workingType", "workingSide", "workingQuantity", "workingPrice", "workingTimeInForce", "pendingSide", "pendingQuantity", "pendingType", "pendingPrice",
        "pendingTimeInForce")
 VALUES = {
+    "plan": "0" * 32, "name": "old", "rows": "1,USDT,1", "what": "PASSWORD",
     "symbol": "BTCUSDT", "pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "cancelReplaceMode": "ALLOW_FAILURE", "newQty": "0.009",
     "countdownTime": 60_000, "aboveType": "STOP_LOSS", "belowType": "LIMIT_MAKER", "workingType": "LIMIT", "workingSide": "BUY", "workingQuantity": "0.01",
     "workingPrice": 900, "workingTimeInForce": "GTC", "pendingSide": "SELL", "pendingQuantity": "0.01", "pendingType": "LIMIT", "pendingPrice": 2000,
@@ -40,6 +41,7 @@ VALUES = {
     "newName": "USDT", "delistTime": "NEVER"}
 SPECIAL = {"asset/transfer": {"type": "ISOLATEDMARGIN_ISOLATEDMARGIN"}, "futures/transfer": {"type": 1}, "positionMargin": {"type": 1},
            "asset": {"asset": "NEW", "scale": 2},
+           "customer/reset": {"accountId": 1}, "import/addresses": {"rows": "1,PLAY,old,"},
            "symbol/status": {"status": "CANCEL_ONLY"}, "symbol/filters": {"minQty": "0.001"}, "symbol/fees": {"takerFee": "0.002"}, "contract": {"symbol": "BTCUSDT.P"},
            "symbol": {"symbol": "ETHBTC", "priceScale": 2, "quantityScale": 2}, "placement": {"symbol": "ETHBTC"}, "feedPrice": {"price": 60_000}}
 

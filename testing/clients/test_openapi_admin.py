@@ -7,6 +7,7 @@ import pytest
 from documents import OPENAPI_ADMIN, check, open_objects, operations, resolve, validator
 from exchange import Exchange
 from openapi_spec_validator import validate
+from opening_plan import leaf, node
 from rest import Rest, now_ms
 
 DOCUMENT = "openapi-admin.yaml"
@@ -213,6 +214,27 @@ def walk_books(call):
             call.tried[operation].add("cluster")
 
 
+def walk_import(call):
+    call("POST", "account", accountId=70)
+    first, second = "70,USDT,1.5;70,BTC,2", "70,ETH,3"
+    batch = {"name": "old", "rows": first, "proof": leaf("old", second)}
+    call("POST", "import/balances", 409, **batch)
+    call("POST", "import/approval", plan=node(leaf("old", first), leaf("old", second)))
+    for forged in ({"rows": "70,USDT,1500"}, {"name": "other"}, {"proof": leaf("old", first)}):
+        assert call("POST", "import/balances", 409, **(batch | forged))["code"] == -9022
+    for _ in range(2):
+        assert call("POST", "import/balances", **batch)["rows"] == 2
+    assert [float(row["amount"]) for row in call("GET", "import", what="BALANCES", name="old", **{"from": 0})["balances"]] == [1.5, 2]
+    assert sorted(float(row["free"]) for row in call("GET", "account", accountId=70)["balances"]) == [1.5, 2]
+    call("PUT", "custody/terms", asset="USDT", network="OLD")
+    assert call("POST", "import/addresses", 400, rows="70,OLD,a,;x,OLD,b,")["msg"].startswith("Row 2: ")
+    call("POST", "import/addresses", rows="70,OLD,a,")
+    assert {"accountId": 70, "network": "OLD", "address": "a", "addressTag": ""} in call("GET", "import", what="ADDRESSES")["addresses"]
+    assert call("GET", "import")["accounts"] > 0
+    call("GET", "import", 409, cluster="B")
+    call.tried["GET", "import"].add("cluster")
+
+
 def test_every_operation_matches_its_schema(venue):
     call = Caller(Rest(venue.address, venue.keys["admin"]))
     walk_markets(call)
@@ -221,6 +243,7 @@ def test_every_operation_matches_its_schema(venue):
     walk_transfers(call)
     walk_migrations(call)
     walk_custody(call, Rest(venue.address, venue.keys["maker"]))
+    walk_import(call)
     walk_timeline(call)
     walk_books(call)
     lines = call("GET", "audit", **{"from": 1}, limit=1000)

@@ -17,6 +17,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from documents import OPENAPI_AUTH, ROOT, check, open_objects, operations, resolve, validator
 from exchange import LOCKSTEP
 from openapi_spec_validator import validate
+from opening_plan import code_hash
 
 DOCUMENT = "openapi-auth.yaml"
 PASSWORD = "correct horse battery"
@@ -38,6 +39,7 @@ def test_the_document_matches_the_endpoint_table():
 def service():
     with tempfile.TemporaryDirectory(prefix="lockstep-auth-") as data:
         subprocess.run([LOCKSTEP, "auth", "--data", data, "user", "create", "sam", "--roles", "SUPPORT"], input=PASSWORD + "\n", text=True, check=True)
+        subprocess.run([LOCKSTEP, "auth", "--data", data, "user", "create", "olga", "--operator"], input=PASSWORD + "\n", text=True, check=True)
         process = subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0"], stdout=subprocess.PIPE, text=True)
         ready = dict(part.split("=", 1) for part in process.stdout.readline().split()[1:])
         yield ready["http"]
@@ -112,6 +114,20 @@ def walk_keys(call, codes):
     call("createKey", 403, permissions=["ADMIN"])
 
 
+def walk_import(call):
+    code = "ABCD-EFGH-JKLM-NP23"
+    users = {"name": "old", "users": f"erin:{code_hash('erin', code)}", "codeDays": 1, "newCodes": "false"}
+    call("importUsers", 403, **users)
+    call.token = call("logIn", name="olga", password=PASSWORD, permissions=["ADMIN"])["accessToken"]
+    (erin,) = call("importUsers", **users)["users"]
+    assert call("showUsersForImport", after="erim")["users"][0] == erin
+    call("redeemCode", name="erin", oneTimeCode=code, newPassword=PASSWORD)
+    call("redeemCode", 401, name="erin", oneTimeCode=code, newPassword=PASSWORD)
+    call("resetCustomer", name="erin", what="PASSWORD")
+    call("resetCustomer", accountId=erin["accountId"], what="PASSWORD")
+    call("resetCustomer", 409, name="erin", what="AUTHENTICATOR")
+
+
 def test_every_operation_matches_its_schema(service):
     call = Caller(service)
     created = call("register", name="Alice", password=PASSWORD)
@@ -137,6 +153,7 @@ def test_every_operation_matches_its_schema(service):
     strong = call("createKey", permissions=["SUPPORT"], password=PASSWORD)["apiKey"]
     call("changeKey", apiKey=strong, permissions=["READ", "SUPPORT"], password=PASSWORD)
     call("rotateKey", apiKey=strong, password=PASSWORD)
+    walk_import(call)
     call.token = own_token
     call("changePassword", password=PASSWORD, newPassword=PASSWORD + "!", code=codes.pop())
     sessions = call("showSessions")["sessions"]

@@ -45,6 +45,12 @@ soak_custody() {
 
 soak_markets() { LOCKSTEP_ALL_MARKETS=1 counted_stage markets ./dev test test_scales; }
 
+soak_import() {
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  LOCKSTEP_CUSTOMERS=$((rounds * 500)) stage import build/clients/python/bin/python -m pytest -qsx testing/clients/test_import_failover.py
+}
+
 # Runs pytest directly, because the test runner would stop it after 30 minutes.
 soak_fix() {
   local pytest=(build/clients/python/bin/python -m pytest -qsx)
@@ -127,4 +133,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody markets fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody markets import fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"

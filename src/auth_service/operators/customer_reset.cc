@@ -7,9 +7,7 @@
 #include "auth_service/credentials/password_code.h"
 #include "auth_service/user_changes.h"
 #include "auth_service/user_records.h"
-#include "auth_service/user_roles.h"
 #include "auth_service/user_service.h"
-#include "protocol/permissions.h"
 
 namespace lockstep {
 namespace {
@@ -20,11 +18,7 @@ constexpr std::size_t kKeptResetRequests = 8;
 
 std::optional<AuthError> CheckReset(Vault::Transaction& transaction, const User& user,
                                     const CustomerReset& reset) {
-  const bool feeds_prices = std::ranges::any_of(user.keys, [&](const std::string& api_key) {
-    const auto key = ReadKeyRecord(transaction, api_key);
-    return key && (key->permissions & kPermissionFeed) != 0;
-  });
-  if (RolesOf(user) != 0 || feeds_prices) {
+  if (IsPrivileged(transaction, user)) {
     return MakeAuthError(AuthErrorKind::kNotAllowed,
                          "This user has a role or feeds prices. Use `lockstep auth user password` "
                          "on the Auth host.");

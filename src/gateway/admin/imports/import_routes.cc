@@ -139,7 +139,7 @@ void WriteImportRoom(JsonWriter& json, const ReferenceData& reference,
   constexpr std::array<std::pair<Fact::Value, std::string_view>, 5> kPoolNames = {
       {{Fact::ACCOUNT_ROOM, "accounts"},
        {Fact::RECEIPT_ROOM, "receipts"},
-       {Fact::ADDRESS_ROOM, "addresses"},
+       {Fact::ADDRESS_ROOM, "addressRows"},
        {Fact::ASSET_ROOM, "assets"},
        {Fact::SYMBOL_ROOM, "symbols"}}};
   json.Field("rules", reference.rules());

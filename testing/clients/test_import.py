@@ -1,0 +1,176 @@
+"""`lockstep admin import`, one-time codes and support's resets, on a standalone exchange with an embedded Auth service."""
+
+import os
+import subprocess
+from decimal import Decimal
+
+import pytest
+import requests
+from exchange import LOCKSTEP, Exchange, wait_until
+from import_files import Customers, opening_rows, read_codes, write_files
+from rest import Rest, now_ms
+from test_openapi_auth import PASSWORD, totp
+
+
+class Venue(Exchange):
+    def __init__(self, directory, settings=""):
+        (directory / "exchange.toml").write_text(settings)
+        super().__init__("--auth", "--config", str(directory / "exchange.toml"))
+        self.admin("custody", "terms", "USDT", "ETH")
+
+    def command(self, *arguments, key=None):
+        key = key or self.keys["admin"]
+        return subprocess.Popen([LOCKSTEP, "admin", "--http", self.address, *map(str, arguments)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                                env=os.environ | {"LOCKSTEP_API_KEY": key["apiKey"], "LOCKSTEP_API_SECRET": key["apiSecret"]})
+
+    def admin(self, *arguments, key=None, code=0):
+        with self.command(*arguments, key=key) as process:
+            output = process.stdout.read()
+        assert process.returncode == code, output
+        return output
+
+    def auth(self, path, token="", method="POST", **fields):
+        return requests.request(method, f"http://{self.address}/auth/v1/{path}", json=fields, headers={"Authorization": f"Bearer {token}"}, timeout=20).json()
+
+    def manage(self, command):
+        return subprocess.run([LOCKSTEP, "auth", "--data", self.data / "auth", *command.split()], input=PASSWORD + "\n", capture_output=True, text=True, check=True).stdout
+
+    def hire(self, name, role):
+        self.manage(f"user create --roles {role} {name}")
+        key = dict(zip(("apiKey", "apiSecret"), (line.split("=")[1] for line in self.manage(f"key create {name} --permissions {role}").split())))
+        wait_until(lambda: Rest(self.address, key).call("GET", "/admin/v1/operator", {"timestamp": now_ms()}, signed=True).ok)
+        return key
+
+
+@pytest.fixture(scope="module")
+def venue(tmp_path_factory):
+    running = Venue(tmp_path_factory.mktemp("settings"), "[engine]\nmax_accounts = 2000\n")
+    yield running
+    assert running.stop() == 0
+
+
+def test_a_dry_run_reports_every_error_with_its_line_and_an_import_with_errors_changes_nothing(venue, tmp_path):
+    venue.auth("user", name="stranger", password=PASSWORD)
+    files = write_files(
+        tmp_path,
+        assets="asset,scale\nSHIB,8\nBTC,2\nshib,8\nDOGE,18\n",
+        markets="symbol,base,quote,priceScale,quantityScale,tickSize\nSHIBUSDT,SHIB,USDT,8,0,0.000000001\nXUSDT,X,USDT,2,2,\nETHUSDT,BTC,USDT,2,2,\n",
+        users="user\nann\nANN\nstranger\nno name\n4.91701E+11\nben\n",
+        balances='user,asset,amount\nann,USDT,2.10E+06\nann,BTC,"1,234"\nann,ETH,1,234\nben,BTC,0.123456789\nnobody,BTC,1\nben,X,1\nben,ETH,-1\n'
+                 "ann,SHIB,30000000000\nben,SHIB,30000000000\nben,shib,1\nben,USDT,2.5\n",
+        addresses=f"user,network,address,tag\nann,ETH,0x{'ab' * 20},\nben,eth,0x{'AB' * 20},\nben,TRX,T1,\nann,ETH,other,\nben,ETH,a,1.23457E+11\n")
+    expected = {"assets.csv:3": "scale 8", "assets.csv:4": "also on line 2", "assets.csv:5": "scale",
+                "markets.csv:2": "tickSize", "markets.csv:3": "No such asset", "markets.csv:4": "exists with baseAsset ETH",
+                "users.csv:3": "also on line 2", "users.csv:4": "has registered", "users.csv:5": "is invalid", "users.csv:6": "for a number",
+                "balances.csv": "ceiling", "balances.csv:2": "lost digits", "balances.csv:3": "ambiguous", "balances.csv:4": "comma", "balances.csv:5": "8 decimals",
+                "balances.csv:6": "not among", "balances.csv:7": "neither", "balances.csv:8": "below 0", "balances.csv:11": "also on line 10",
+                "addresses.csv:3": "also on line 2", "addresses.csv:4": "no terms", "addresses.csv:5": "another address", "addresses.csv:6": "for a number"}
+    before = venue.admin("audit", "show"), venue.manage("log")
+    for more in (["--dry-run"], []):
+        output = venue.admin("import", *files, "--codes", tmp_path / "codes.csv", *more, code=2)
+        errors = [line.removeprefix(f"import: {tmp_path}/").split(": ", 1) for line in output.splitlines() if str(tmp_path) in line]
+        assert {place for place, _ in errors} == set(expected), output
+        assert all(any(place == where and text in error for where, error in errors) for place, text in expected.items()), output
+        assert ["SHIB", "8", "2", "60000000000"] in [line.split()[:4] for line in output.splitlines()]
+    assert (venue.admin("audit", "show"), venue.manage("log")) == before and not (tmp_path / "codes.csv").exists()
+    too_many = Customers(2000, ["BTC", "ETH"], "ETH").write(tmp_path)
+    assert "adds 2000 accounts" in venue.admin("import", *too_many, "--dry-run", code=2)
+
+
+def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, tmp_path):
+    files = write_files(
+        tmp_path,
+        assets="Currency;Decimals\nada;6\n",
+        markets="pair;base;quote;tick_size;step_size;taker_fee\nADAUSDT;ada;usdt;0,0001;0,1;0,001\n",
+        users='id,email,street\n7,Cleo@example.com,"1 Main St\ndan@example.com"\n8,+4917012345,NULL\n',
+        balances=" member_id | currency | free | locked\n-----------+----------+------+-------\n 7 | ada | 1.250 | 0.5\n 8 | btc | 1e-08 | 0E-8\n 8 | eth | 0 | 0\n(3 rows)\n",
+        addresses="user_id,chain,address\n7,eth,0xCleo\n7,eth,0xCleo\n")
+    command = ["import", *files, "--name", "db", "--codes", tmp_path / "codes.csv"]
+    assert "not imported: street" in venue.admin(*command)
+    codes = read_codes(tmp_path / "codes.csv")
+    assert (tmp_path / "codes.csv").stat().st_mode & 0o777 == 0o600 and "\n'+4917012345," in (tmp_path / "codes.csv").read_text()
+    assert opening_rows(venue.admin("ledger"), codes, "db") == {("cleo@example.com", "ADA"): Decimal("1.75"), ("+4917012345", "BTC"): Decimal("1e-8")}
+    assert venue.admin("symbol", "list", "ADAUSDT").split()[-7:-2] == ["TRADING", "0", "0.001", "0.0001", "0.1"]
+
+    cleo = {"name": "cleo@example.com", "oneTimeCode": codes["cleo@example.com"]["code"], "newPassword": PASSWORD}
+    assert venue.auth("login", name=cleo["name"], password="")["code"] == -9103
+    assert venue.auth("password", **cleo | {"name": "+4917012345"})["code"] == -9118
+    assert venue.auth("password", **cleo) == {}
+    assert venue.auth("password", **cleo)["code"] == -9118
+    token = venue.auth("login", name=cleo["name"], password=PASSWORD)["accessToken"]
+    assert requests.get(f"http://{venue.address}/sapi/v1/capital/deposit/address?coin=USDT", headers={"Authorization": f"Bearer {token}"}, timeout=20).json()["address"] == "0xCleo"
+
+    (tmp_path / "codes.csv").unlink()
+    assert "no valid code for 1 users" in venue.admin(*command)
+    venue.admin(*command, "--new-codes")
+    assert set(renewed := read_codes(tmp_path / "codes.csv")) == {"+4917012345"}
+    for row, response in ((codes, -9118), (renewed, None)):
+        assert venue.auth("password", name="+4917012345", oneTimeCode=row["+4917012345"]["code"], newPassword=PASSWORD).get("code") == response
+    assert "belongs to a user of the import 'db'" in venue.admin("import", *files, "--dry-run", code=2)
+    assert "stays as it is" in venue.admin(*command[:-1], tmp_path / "users.csv", code=2)
+
+
+def test_a_killed_import_is_repeated_with_other_files_and_credits_once(venue, tmp_path):
+    customers = Customers(1200, ["BTC", "ETH", "USDT"], "ETH")
+    options = ["--codes", tmp_path / "codes.csv"]
+    first_codes = None
+    for step in ("users", "addresses", "balances"):
+        with venue.command("import", *customers.write(tmp_path), *options) as tool:
+            any(line.startswith(f"import: {step}: ") for line in tool.stdout)
+            tool.kill()
+        first_codes = first_codes or {user: row["code"] for user, row in read_codes(tmp_path / "codes.csv").items()}
+    customers.names.append("latecomer")
+    customers.balances["latecomer", "BTC"] = Decimal(3)
+    venue.admin("import", *customers.write(tmp_path), *options)
+    codes = read_codes(tmp_path / "codes.csv")
+    assert len(first_codes) == 1200 and first_codes.items() <= {user: row["code"] for user, row in codes.items()}.items()
+    imported = dict(customers.balances)
+
+    customers.balances["latecomer", "BTC"] = Decimal(4)
+    assert "an earlier run has credited 3 BTC to latecomer" in venue.admin("import", *customers.write(tmp_path), *options, code=2)
+    customers.names[-1] = "renamed"
+    customers.balances["renamed", "BTC"] = customers.balances.pop(("latecomer", "BTC"))
+    assert "the row is gone" in venue.admin("import", *customers.write(tmp_path), *options, code=2)
+    assert opening_rows(venue.admin("ledger"), codes) == imported
+
+
+def test_support_resets_a_customer_but_no_operator(venue):
+    sam, rita = venue.hire("sam", "SUPPORT"), venue.hire("rita", "RISK")
+    venue.auth("user", name="eve", password=PASSWORD)
+    token = venue.auth("login", name="eve", password=PASSWORD)["accessToken"]
+    venue.auth("authenticator", token, "PUT", code=totp(venue.auth("authenticator", token, password=PASSWORD)["secret"]))
+    for name, key in (("eve", rita), ("rita", sam), ("rita", None)):
+        assert "-9108" in venue.admin("customer", "reset-password", name, key=key, code=1)
+    assert "This needs ADMIN" in Rest(venue.address, sam).call("GET", "/auth/v1/import", {"timestamp": now_ms()}, signed=True).text
+
+    request = {"name": "eve", "what": "PASSWORD", "timestamp": now_ms(), "recvWindow": 60_000}
+    first, replayed = (Rest(venue.address, sam).call("POST", "/auth/v1/customer/reset", request, signed=True).json() for _ in range(2))
+    assert replayed["code"] == -9111 and first["withdrawalsHeldUntil"] > now_ms() + 23 * 3_600_000
+    assert venue.auth("user", token, "GET")["code"] == -9106
+    assert venue.auth("login", name="eve", password=PASSWORD)["code"] == -9103
+    assert venue.auth("password", name="eve", oneTimeCode=first["oneTimeCode"], newPassword=PASSWORD + "!") == {}
+    assert venue.auth("login", name="eve", password=PASSWORD + "!")["code"] == -9104
+    venue.admin("customer", "reset-authenticator", "eve", key=sam)
+    assert "accessToken" in venue.auth("login", name="eve", password=PASSWORD + "!")
+    log = venue.manage("log")
+    assert any("RESET_AUTHENTICATOR" in line and sam["apiKey"] in line for line in log.splitlines()) and first["oneTimeCode"] not in log
+
+
+def test_a_second_operator_approves_exactly_these_balances(tmp_path):
+    venue = Venue(tmp_path, '[operators]\nsecond_operator_above = "USDT=1000"\n')
+    try:
+        olga, peter, sam = venue.hire("olga", "ADMIN"), venue.hire("peter", "ADMIN"), venue.hire("sam", "SUPPORT")
+
+        def run(key, amount, *more, code=0):
+            return venue.admin("import", *write_files(tmp_path, users="user\nann\n", balances=f"user,asset,amount\nann,USDT,{amount}\n"), *more, key=key, code=code)
+
+        assert "needs ADMIN" in run(sam, 5, "--codes", tmp_path / "codes.csv", code=1)
+        for key, amount in ((olga, 5), (olga, 5), (peter, 6)):
+            assert "need two operators" in run(key, amount, "--codes", tmp_path / "codes.csv", code=1)
+        codes = read_codes(tmp_path / "codes.csv")
+        assert opening_rows(venue.admin("ledger"), codes) == {}
+        run(peter, 5)
+        assert opening_rows(venue.admin("ledger"), codes) == {("ann", "USDT"): 5}
+        assert "IMPORT_BALANCES" in venue.admin("audit", "show")
+    finally:
+        assert venue.stop() == 0
