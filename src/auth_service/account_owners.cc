@@ -5,18 +5,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "auth/feed/key_change.h"
-#include "auth_service/auth_error.h"
 #include "auth_service/user_changes.h"
-#include "auth_service/user_records.h"
-#include "auth_service/vault.h"
-#include "base/status.h"
-#include "base/strong_id.h"
 #include "protocol/registered_accounts.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "store/record_store.h"

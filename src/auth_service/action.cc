@@ -1,11 +1,5 @@
 #include "auth_service/action.h"
 
-#include <expected>
-#include <string_view>
-#include <utility>
-
-#include "auth_service/auth_error.h"
-#include "auth_service/vault.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {

@@ -13,6 +13,9 @@
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "base/os/text_encoding.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/ledger/address_patterns.h"
 #include "importer/import_checks.h"
 #include "protocol/decimal.h"
 
@@ -321,6 +324,14 @@ class CustomerChecks {
     return false;
   }
 
+  // Returns empty if the address follows its network's patterns.
+  [[nodiscard]] std::string ProblemOfAddress(const PaymentAddress& address) const {
+    Parameters none;
+    ParameterReader reader(none, no_reference_);
+    CheckPatterns(reader, facts_.networks.at(std::string(address.network.view())), address);
+    return reader.failed() ? reader.error()->message : "";
+  }
+
   void CheckAddress(ImportFile& file, const Row& row) {
     const auto user = UserOf(file, row);
     const auto network = NetworkOf(file, row);
@@ -333,7 +344,19 @@ class CustomerChecks {
     const PaymentAddress address{.network = {*network},
                                  .address = {file.Field(row, "address")},
                                  .tag = {file.Field(row, "tag")}};
-    // ADDRESS_RULES
+    if (const auto problem = ProblemOfAddress(address); !problem.empty()) {
+      return file.AddError(row.line, problem);
+    }
+    const auto use = tag_uses_
+                         .try_emplace(KeyOfAddress({address.network, address.address}),
+                                      !address.tag.view().empty(), row.line)
+                         .first;
+    // Its owner would get all the deposits of customers who forget their tag.
+    if (use->second.first == address.tag.view().empty()) {
+      return file.AddError(row.line,
+                           fmt::format("the address is both with and without a tag: see line {}",
+                                       use->second.second));
+    }
     const std::string key = KeyOfAddress(address);
     // Other systems list a customer's address once for each asset on the network.
     const auto [own, is_first] =
@@ -381,6 +404,7 @@ class CustomerChecks {
   const ExchangeFacts& facts_;
   const PlannedListings& listings_;
   const std::string& import_name_;
+  ReferenceData no_reference_;
   PlannedCustomers planned_;
   Lines user_lines_;
   Lines id_lines_;
@@ -389,6 +413,8 @@ class CustomerChecks {
   std::unordered_map<std::string, std::string> names_by_id_;
   // By user and network: the address's key and line.
   std::unordered_map<std::string, std::pair<std::string, std::uint64_t>> addresses_of_users_;
+  // By address without its tag: whether its first row has a tag, and that row's line.
+  std::unordered_map<std::string, std::pair<bool, std::uint64_t>> tag_uses_;
   std::unordered_set<std::string> users_with_rows_;  // whom this run gives a row in the engine
   std::size_t unknown_addresses_ = 0;
 };

@@ -149,7 +149,8 @@ Status ReadKnownUsers(const ImportVenue& venue, ExchangeFacts& facts) {
 Status ReadKnownAddresses(const ImportVenue& venue, ExchangeFacts& facts) {
   LOCKSTEP_RETURN_IF_ERROR(Fetch(venue, "/admin/v1/custody/terms", {}, [&](JsonReader& reader) {
     reader.ForEach("rows", [&](JsonReader& row) {
-      facts.networks[row.Text("network")] = {};  // NETWORK_RULES
+      facts.networks[row.Text("network")] = {.address_pattern = {row.Text("addressRegex")},
+                                             .memo_pattern = {row.Text("memoRegex")}};
     });
   }));
   return FetchRows(venue, OnCluster(facts.home).Add("what", "ADDRESSES"), "addresses",

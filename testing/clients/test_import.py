@@ -16,7 +16,7 @@ class Venue(Exchange):
     def __init__(self, directory, settings=""):
         (directory / "exchange.toml").write_text(settings)
         super().__init__("--auth", "--config", str(directory / "exchange.toml"))
-        self.admin("custody", "terms", "USDT", "ETH")
+        self.admin("custody", "terms", "USDT", "ETH", "--address-regex", "0x[0-9A-Za-z]+")
 
     def command(self, *arguments, key=None):
         key = key or self.keys["admin"]
@@ -58,13 +58,14 @@ def test_a_dry_run_reports_every_error_with_its_line_and_an_import_with_errors_c
         users="user\nann\nANN\nstranger\nno name\n4.91701E+11\nben\n",
         balances='user,asset,amount\nann,USDT,2.10E+06\nann,BTC,"1,234"\nann,ETH,1,234\nben,BTC,0.123456789\nnobody,BTC,1\nben,X,1\nben,ETH,-1\n'
                  "ann,SHIB,30000000000\nben,SHIB,30000000000\nben,shib,1\nben,USDT,2.5\n",
-        addresses=f"user,network,address,tag\nann,ETH,0x{'ab' * 20},\nben,eth,0x{'AB' * 20},\nben,TRX,T1,\nann,ETH,other,\nben,ETH,a,1.23457E+11\n")
+        addresses=f"user,network,address,tag\nann,ETH,0x{'ab' * 20},\nben,eth,0x{'AB' * 20},\nben,TRX,T1,\nann,ETH,0x1,\nben,ETH,0x2,1.23457E+11\nben,ETH,T2,\nben,ETH,0x1,7\n")
     expected = {"assets.csv:3": "scale 8", "assets.csv:4": "also on line 2", "assets.csv:5": "scale",
                 "markets.csv:2": "tickSize", "markets.csv:3": "No such asset", "markets.csv:4": "exists with baseAsset ETH",
                 "users.csv:3": "also on line 2", "users.csv:4": "has registered", "users.csv:5": "is invalid", "users.csv:6": "for a number",
                 "balances.csv": "ceiling", "balances.csv:2": "lost digits", "balances.csv:3": "ambiguous", "balances.csv:4": "comma", "balances.csv:5": "8 decimals",
                 "balances.csv:6": "not among", "balances.csv:7": "neither", "balances.csv:8": "below 0", "balances.csv:11": "also on line 10",
-                "addresses.csv:3": "also on line 2", "addresses.csv:4": "no terms", "addresses.csv:5": "another address", "addresses.csv:6": "for a number"}
+                "addresses.csv:3": "also on line 2", "addresses.csv:4": "no terms", "addresses.csv:5": "another address", "addresses.csv:6": "for a number",
+                "addresses.csv:7": "must match", "addresses.csv:8": "without a tag"}
     before = venue.admin("audit", "show"), venue.manage("log")
     for more in (["--dry-run"], []):
         output = venue.admin("import", *files, "--codes", tmp_path / "codes.csv", *more, code=2)

@@ -16,6 +16,7 @@
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/imports/opening_plan.h"
+#include "gateway/ledger/address_patterns.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/ApproveOpening.h"
 #include "lockstep_sbe/ChangeDepositAddress.h"
@@ -125,6 +126,7 @@ AdminAction MakeImportedAddresses(const ActionRequest& request, ParameterReader&
   const auto make = [&](ParameterReader& row, const RequestId& id) {
     const AccountId account = ReadAccountId(row);
     const PaymentAddress address = ReadPaymentAddress(row, ReadNetwork(row));
+    CheckPatterns(row, reference.RulesOf({}, address.network).addresses, address);
     return AdminCommand::Of<sbe::ChangeDepositAddress>(id, [&](auto& codec) {
       codec.targetAccount(account.value());
       PutPaymentAddress(codec, address);
