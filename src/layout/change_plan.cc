@@ -296,11 +296,12 @@ class ChangePlanner {
 
 std::string ChangeStep::Text() const {
   if (kind == Kind::kAdmin) {
-    const std::string ceiling =
-        fmt::format("  # all accounts together can never hold more than {}",
-                    AssetCeiling(kNewAssetScale).Text());
+    const bool has_default_scale =
+        std::ranges::count(words, fmt::format("--scale={}", kNewAssetScale)) != 0;
+    const std::string ceiling = fmt::format("  # all accounts together can never hold more than {}",
+                                            AssetCeiling(kNewAssetScale).Text());
     return fmt::format("lockstep admin {}{}", fmt::join(words, " "),
-                       words.front() == "asset" ? ceiling : "");
+                       has_default_scale ? ceiling : "");
   }
   if (kind == Kind::kRevokeKeys) {
     return "revoke the old API key of " + service_key;
