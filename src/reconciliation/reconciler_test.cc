@@ -442,6 +442,32 @@ TEST_F(ReconcilerTest, TheHoldingsRevealAWithdrawalThatTheRecordOmits) {
   EXPECT_THAT(Withdraw(5), HasSubstr("approved"));
 }
 
+TEST_F(ReconcilerTest, ALostReversalIsRepeatedAndAHeldDepositHidesNothing) {
+  Open();
+  OfferWithdrawals();
+  A().Send("credit_deposit asset=2 network=N target=2 amount=70 external_id=lost");
+  A().Send("set_network_rules asset=2 network=N withdrawal_step=1 deposit_enabled=0");
+  A().Send("credit_deposit asset=2 network=N target=2 amount=5 external_id=held");
+  A().Restore(A().BackUp());
+  const auto deposit = [](const char* id, const char* amount, bool is_reversed) {
+    return CustodyRecord::Deposit{.id = id,
+                                  .asset = "A2",
+                                  .network = "N",
+                                  .amount = amount,
+                                  .account = 2,
+                                  .is_reversed = is_reversed};
+  };
+  options_.custody =
+      CustodyRecord{.deposits = {deposit("lost", "70", true), deposit("held", "5", false),
+                                 deposit("never", "9", true)},
+                    .holdings = {{"A2", "3004.999999999999999999"}}};
+  EXPECT_THAT(Reconcile(false).differences, Contains(HasSubstr("must reverse deposit lost")));
+  EXPECT_THAT(TryReconcile(true).error().message(), HasSubstr("holds 1 A2 less"));
+  options_.custody->holdings = {{"A2", "3005.000000000000000001"}};
+  EXPECT_THAT(Reconcile().unrepaired, IsEmpty());
+  EXPECT_EQ(Holds(2), 1'000);
+}
+
 TEST_F(ReconcilerTest, UndatedDepositsLeaveRoomForOtherPayments) {
   Open();
   OfferWithdrawals();

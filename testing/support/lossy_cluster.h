@@ -156,6 +156,7 @@ class LossyCluster {
   // Deposits are in asset 2, which has scale 0.
   static std::string PaymentOf(std::string_view path, const Fields& fields) {
     const std::string command = path.ends_with("deposit")   ? "credit_deposit asset=2"
+                                : path.ends_with("reverse") ? "reverse_deposit asset=2"
                                 : path.ends_with("confirm") ? "advance_withdrawal confirmed"
                                 : path.ends_with("release") ? "advance_withdrawal released"
                                                             : "advance_withdrawal rejected";
