@@ -441,11 +441,12 @@ def test_an_address_belongs_to_one_account_in_every_spelling_even_once_it_is_rep
     assert alice.free() == 1007
 
 
-def test_suspended_deposits_wait_and_are_credited_once(admin, staff, alice):
+def test_suspended_deposits_wait_and_are_credited_once(market, admin, staff, alice):
     admin.set_terms(alice.network, depositEnable="false", minDeposit=10)
     assert not terms_of(alice)["depositEnable"] and code_of(alice.capital, "GET", "deposit/address", coin="USDT", network=alice.network) == -4019
     assert [alice.deposit(amount, externalId=f"held-{amount}")["state"] for amount in (50, 50, 5)] == ["HELD"] * 3
     assert (alice.free(), deposit_statuses(alice)) == (1000, [0, 0, 1])
+    assert "held-50" in market.exchange.admin("custody", "deposits")
     admin.set_terms(alice.network, depositEnable="true")
     assert (alice.free(), deposit_statuses(alice), alice.deposit(50, externalId="held-50")["state"]) == (1050, [0, 1, 1], "CONFIRMED")
     assert code_of(staff("wallet", "CUSTODY"), "POST", "custody/deposit/approve", externalId="held-5") == -2015

@@ -127,7 +127,13 @@ function NewAddressFields({ network, withdrawTag }: Terms) {
       {network === PLAY_NETWORK && <p class="soft">{tw("playAddress")}</p>}
       <label>
         {tw(withdrawTag ? "memo" : "optionalMemo")}
-        <input name="memo" autocomplete="off" autocapitalize="off" spellcheck={false} required={withdrawTag} />
+        <input
+          name="memo"
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck={false}
+          required={withdrawTag}
+        />
       </label>
     </>
   );

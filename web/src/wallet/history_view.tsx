@@ -85,7 +85,13 @@ export function DepositHistory({ funds }: { funds: Funds }) {
           ["time", (row) => formatDateTime(row.insertTime)],
           ["amount", (row) => formatAmount(parse(row.amount), row.coin), "number"],
           ...ROUTE_COLUMNS,
-          ["status", (row) => <span class={DEPOSIT_STATES[row.status].colour}>{tw(DEPOSIT_STATES[row.status].text)}</span>, "number"],
+          [
+            "status",
+            (row) => (
+              <span class={DEPOSIT_STATES[row.status].colour}>{tw(DEPOSIT_STATES[row.status].text)}</span>
+            ),
+            "number",
+          ],
         ]}
       />
     </Panel>

@@ -143,7 +143,9 @@ function WithdrawForm({
             ["minimum", show(rules.minimum)],
             [
               "dailyLimit",
-              terms.withdrawMax.replace(".", "").startsWith(UNLIMITED_DIGITS) ? tw("unlimited") : show(rules.dailyLimit),
+              terms.withdrawMax.replace(".", "").startsWith(UNLIMITED_DIGITS)
+                ? tw("unlimited")
+                : show(rules.dailyLimit),
             ],
             ["fee", show(fee)],
             ["received", show(amount === null ? undefined : amount - fee)],
