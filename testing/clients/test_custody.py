@@ -11,6 +11,7 @@ import pytest
 import requests
 from clusters import Clusters
 from custody import EXAMPLE, NO_RATE_LIMITS, ConnectorProcess, api_at, name_custody_cluster
+from customer_venue import admin as run_admin
 from documents import check
 from exchange import LOCKSTEP, Exchange, ccxt_at, wait_until
 from futures import Market
@@ -446,7 +447,7 @@ def test_suspended_deposits_wait_and_are_credited_once(market, admin, staff, ali
     assert not terms_of(alice)["depositEnable"] and code_of(alice.capital, "GET", "deposit/address", coin="USDT", network=alice.network) == -4019
     assert [alice.deposit(amount, externalId=f"held-{amount}")["state"] for amount in (50, 50, 5)] == ["HELD"] * 3
     assert (alice.free(), deposit_statuses(alice)) == (1000, [0, 0, 1])
-    assert "held-50" in market.exchange.admin("custody", "deposits")
+    assert "held-50" in run_admin(market.exchange.address, admin.keys, "custody deposits").stdout
     admin.set_terms(alice.network, depositEnable="true")
     assert (alice.free(), deposit_statuses(alice), alice.deposit(50, externalId="held-50")["state"]) == (1050, [0, 1, 1], "CONFIRMED")
     assert code_of(staff("wallet", "CUSTODY"), "POST", "custody/deposit/approve", externalId="held-5") == -2015

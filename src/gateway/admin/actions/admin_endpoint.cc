@@ -127,6 +127,10 @@ AdminEndpointId TwinOf(AdminEndpointId id) {
       return Id::kClaimWithdrawal;
     case Id::kDisallowAddress:
       return Id::kAllowAddress;
+    case Id::kReverseDeposit:
+      return Id::kCreditDeposit;
+    case Id::kRetireDepositAddress:
+      return Id::kAddDepositAddress;
     case Id::kClosePositions:
       return Id::kCancelOrders;
     default:
