@@ -160,7 +160,7 @@ AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, st
       return LogRefused(transaction, caller, "REDEEM_CODE", user_name,
                         MakeAuthError(AuthErrorKind::kWrongOneTimeCode));
     }
-    // Whoever issued the code may still know it, and must not gain a role that was granted since.
+    // The operator who issued the code knows it, and must not gain a role that was granted since.
     if (IsPrivileged(transaction, user)) {
       return LogRefused(transaction, caller, "REDEEM_CODE", user_name,
                         MakeAuthError(AuthErrorKind::kNotAllowed,

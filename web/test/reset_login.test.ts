@@ -26,7 +26,13 @@ test("SUPPORT gets a one-time code for a customer but not for an operator, and t
   const support = users.hire("sam", "SUPPORT");
   users.hire("fiona", "FINANCE");
   await users.register("alice", "bots");
-  const ops = await openPage(browser, `${exchange.address}/ops#customers`, errors, PAGE_OPTIONS, "#login-prompt");
+  const ops = await openPage(
+    browser,
+    `${exchange.address}/ops#customers`,
+    errors,
+    PAGE_OPTIONS,
+    "#login-prompt",
+  );
   await logIn(ops, support);
   await search(ops, "fiona");
   await expectText(ops, "#customer h2", /^fiona$/);

@@ -205,7 +205,9 @@ function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession:
       const response = await redeemCode(text("name"), text("oneTimeCode"), text("password"));
       if ("rejection" in response) {
         const { code, text: reason } = response.rejection;
-        return { rejection: { code, text: code === WRONG_ONE_TIME_CODE ? tLogin("wrongOneTimeCode") : reason } };
+        return {
+          rejection: { code, text: code === WRONG_ONE_TIME_CODE ? tLogin("wrongOneTimeCode") : reason },
+        };
       }
     } else if (mode === "register") {
       const failure = await registerUser(text("name"), text("password"));
@@ -262,7 +264,12 @@ function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession:
       <button type="submit" disabled={isSent}>
         {mode === "redeem" ? tLogin("setPassword") : t(mode)}
       </button>
-      <button type="button" class="link" id="toggle-register" onClick={() => setMode(isNew ? "logIn" : "register")}>
+      <button
+        type="button"
+        class="link"
+        id="toggle-register"
+        onClick={() => setMode(isNew ? "logIn" : "register")}
+      >
         {t(isNew ? "haveAccount" : "register")}
       </button>
       {!isNew && (

@@ -36,7 +36,10 @@ export function describeUndone({ remainingPositions, clusters = [] }: StepRespon
   });
 }
 
-async function runStep({ method, path, parameters, isUnrepeatable, result }: Step, results: Fact[]): Promise<string[]> {
+async function runStep(
+  { method, path, parameters, isUnrepeatable, result }: Step,
+  results: Fact[],
+): Promise<string[]> {
   const nonce = randomId();
   const deadline = Date.now() + RETRY_MS;
   for (let attempt = 1; ; attempt++) {
@@ -59,7 +62,11 @@ async function runStep({ method, path, parameters, isUnrepeatable, result }: Ste
 }
 
 /** Runs the steps that are not in `done`, and adds those that succeed. Returns the problems; none means success. */
-export async function runAction(action: Action, done = new Set<Step>(), results: Fact[] = []): Promise<string[]> {
+export async function runAction(
+  action: Action,
+  done = new Set<Step>(),
+  results: Fact[] = [],
+): Promise<string[]> {
   const problems: string[] = [];
   for (const step of action.steps.filter((item) => !done.has(item))) {
     const isSkipped = problems.length > 0 && !action.hasIndependentSteps;
