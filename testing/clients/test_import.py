@@ -100,6 +100,8 @@ def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, 
     assert venue.auth("password", **cleo)["code"] == -9118
     token = venue.auth("login", name=cleo["name"], password=PASSWORD)["accessToken"]
     assert requests.get(f"http://{venue.address}/sapi/v1/capital/deposit/address?coin=USDT", headers={"Authorization": f"Bearer {token}"}, timeout=20).json()["address"] == "0xCleo"
+    deposits = requests.get(f"http://{venue.address}/sapi/v1/capital/deposit/hisrec", headers={"Authorization": f"Bearer {token}"}, timeout=20).json()
+    assert [(one["coin"], one["amount"], one["transferType"]) for one in deposits] == [("ADA", "1.75000000", 1)]
 
     (tmp_path / "codes.csv").unlink()
     assert "no valid code for 1 users" in venue.admin(*command)

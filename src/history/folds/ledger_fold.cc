@@ -180,7 +180,7 @@ void LedgerFold::OnPosting(std::span<const std::byte> event, RowBatch& rows) {
                     .asset = AssetId(posting.asset()),
                     .symbol = {},
                     .amount = posting.amount(),
-                    .note = {}},
+                    .note = std::string(entry.note)},
                    rows);
 }
 

@@ -25,6 +25,15 @@ namespace {
 
 constexpr std::size_t kPaymentsPerWrite = 10'000;
 
+// An imported balance has the import's name as its note. The ledger's own opening rows have none,
+// and are left out because they include the trades that the histories list already.
+bool IsManualPayment(const LedgerRow& row) {
+  using Reason = sbe::LedgerReason;
+  return row.book == sbe::LedgerBook::SPOT &&
+         (row.reason == Reason::ADJUSTMENT || row.reason == Reason::COLLECTION ||
+          (row.reason == Reason::OPENING && !row.note.empty()));
+}
+
 // Clusters and timelines share log positions, so the id is a hash that includes the time. Stored ids
 // depend on this function. Each round is the finalizer of SplitMix64.
 std::uint64_t ManualPaymentId(const LedgerRowId& row) {
@@ -50,8 +59,7 @@ Status WriteAndClear(HistoryStore& store, RowBatch& rows) {
 }  // namespace
 
 void PutManualPayment(const LedgerRow& row, RowBatch& rows) {
-  if (row.book != sbe::LedgerBook::SPOT || (row.reason != sbe::LedgerReason::ADJUSTMENT &&
-                                            row.reason != sbe::LedgerReason::COLLECTION)) {
+  if (!IsManualPayment(row)) {
     return;
   }
   const std::uint64_t id = ManualPaymentId(row.id);
