@@ -53,7 +53,7 @@ Status InitCommand(const SetupArguments& arguments) {
                        .password = {},
                        .layout_text = {}};
   if (!file.empty()) {
-    LOCKSTEP_ASSIGN_OR_RETURN(exchange.layout_text, ReadKeysFile(file));
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange.layout_text, ReadTextFile(file));
   }
   LOCKSTEP_ASSIGN_OR_RETURN(exchange.password, ReadNewPassword());
   LOCKSTEP_RETURN_IF_ERROR(WriteExchangeDirectory(layout, exchange));
