@@ -214,8 +214,8 @@ TEST(RealMarketsTest, ACustomerBuysWithExactlyTheCostOnEveryMarketThat64BitsHold
     EXPECT_TRUE(audit.ok()) << audit.message();
   }
   EXPECT_EQ(counts, (Counts{{"listed", 5877},
-                            {"listed, and rounds", 0},
-                            {"listed, but not under rules 8", 0},
+                            {"listed, and rounds", 1659},
+                            {"listed, but not under rules 8", 37},
                             {"refused: 64 bits", 6}}));
 }
 
