@@ -4,6 +4,7 @@ import asyncio
 import collections
 import csv
 import itertools
+import json
 import os
 import random
 import re
@@ -14,7 +15,7 @@ from decimal import ROUND_UP, Decimal
 
 import pytest
 import requests
-from exchange import LOCKSTEP, ROOT, Exchange, wait_until
+from exchange import LOCKSTEP, ROOT, Exchange, wait_until, write_certificate
 from rest import Rest
 
 MARKETS = ROOT.parent / "shared/data/markets/spot_markets.csv"
@@ -44,6 +45,29 @@ def test_the_ceilings_come_first_and_leave_the_output_for_scripts_alone(exchange
     assert "SHIBUSDT" not in admin(exchange, "symbol list").stdout
     assert "priceScale=8 quantityScale=0" in admin(exchange, f"{symbol} --price 0.000012").stdout
     assert "-9003" in admin(exchange, f"{symbol} --price 0.000012 --dry-run").stderr
+
+
+def test_open_market_creates_nothing_until_all_scales_are_valid(exchange, tmp_path):
+    write_certificate(tmp_path, "authority")
+    (tmp_path / "chain.pem").rename(tmp_path / "ca.pem")
+    (tmp_path / "keys.json").write_text(json.dumps(exchange.keys))
+    (tmp_path / "members.txt").write_text(f"http://{exchange.address}\n")
+
+    def open_market(options):
+        command = [LOCKSTEP, "cluster", "open-market", "PEPE", "IDR", "--directory", str(tmp_path), "--wait", "20", *options.split()]
+        return subprocess.run(command, capture_output=True, text=True, stdin=subprocess.DEVNULL)
+
+    terms = "--base-supply 420e12 --quote-usd-price 0.00006 --tick-size 0.00001 --step-size 1"
+    shown = open_market(f"{terms} --dry-run").stdout
+    assert re.search(r"PEPE gets scale 3.+IDR gets scale 4.+PEPEIDR gets price scale 5 and quantity scale 0", shown, re.DOTALL), shown
+    assert "below one tick" in open_market(f"{terms} --price 0.000001").stderr
+    assert "less than the supply" in open_market(f"{terms} --base-scale 8").stderr
+    assert "PEPE" not in admin(exchange, "asset list").stdout
+    opened = open_market(terms)
+    assert opened.stdout.startswith("PEPEIDR is open") and opened.stderr == shown
+    assert re.search(r"PEPE +\d+ +3\nIDR +\d+ +4\n", admin(exchange, "asset list").stdout)
+    assert "already exists" in open_market("--price-scale 2 --quantity-scale 0").stdout
+    assert open_market(f"{terms} --base-scale 2").returncode != 0
 
 
 def test_a_tick_of_ten_decimals_reaches_clients_whole(exchange):
