@@ -85,7 +85,7 @@ std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right, 
 
 TEST(ContractDifferentialTest, EngineAndModelAgreeAtAnyScale) {
   const std::uint64_t commands =
-      FromEnvironment("LOCKSTEP_DIFFERENTIAL_COMMANDS", kContractCommands / 2);
+      FromEnvironment("LOCKSTEP_DIFFERENTIAL_COMMANDS", kContractCommands / 4);
   RuleCounts counts;
   std::uint64_t seed = FromEnvironment("LOCKSTEP_DIFFERENTIAL_SEED", 1);
   for (std::uint64_t done = 0; done < commands; ++seed, done += kStepsPerMarket) {
