@@ -392,6 +392,12 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
       }
       continue;
     }
+    if (taker.IsMarket() && !symbol.is_contract &&
+        LockedIn(symbol, taker).free < (taker.IsBuy()
+                                            ? QuoteOf(symbol, taker, maker->price, quantity)
+                                            : symbol.base_units_per_lot * quantity)) {
+      break;
+    }
     if (maker->price != last_price) {
       last_price = maker->price;
       ++symbol.last_aggregate_trade_id;

@@ -16,6 +16,18 @@ bool IsBudgetSpent(const Taker& taker, std::int64_t last_price_ticks) {
   return taker.symbol->AffordableLots(taker.budget, price) == 0;
 }
 
+// A MARKET order locks nothing. If it fills its owner's working order, that list's pending orders
+// may lock the funds with which it was going to pay.
+[[gnu::cold, gnu::noinline]] bool CanPay(const EngineState& state, const Taker& taker,
+                                         OrderSlot maker, std::int64_t price_ticks,
+                                         std::int64_t lots) {
+  const Order& order = *taker.order;
+  const Settlement s = PriceFill(state, taker, maker, price_ticks, lots);
+  return order.price_ticks != 0 ||
+         state.ledger.Of(taker.account, taker.symbol->LockedAsset(order.side)).free >=
+             (order.side == kBuy ? s.cost : s.base_units);
+}
+
 // Why a FOK order expires; NONE if it is filled.
 EndReason KillReason(const Executable& found, std::int64_t lots) {
   if (found.lots >= lots) {
@@ -203,6 +215,9 @@ void Matcher::Match(Taker& taker) {
         ExpireBankruptMaker(maker);
         continue;
       }
+    } else if (taker.has_met_own_order && !CanPay(state_, taker, maker, best.price_ticks, lots))
+        [[unlikely]] {
+      break;
     }
     Fill(taker, maker, lots, best.price_ticks);
   }
@@ -230,6 +245,7 @@ void Matcher::Fill(Taker& taker, OrderSlot maker_slot, std::int64_t lots, std::i
     SettleSpot(state.ledger, taker, maker, s);
     if (is_extended) [[unlikely]] {
       lists_.AfterSettlement(taker, maker_slot, s);
+      taker.has_met_own_order |= maker.account == taker.account;
     }
     if (!symbol.IsExact()) [[unlikely]] {
       KeepCarries(state.orders, taker, maker_slot, s);

@@ -22,7 +22,8 @@ struct Taker {
   bool is_attached = false;  // see OrderTable
   std::int64_t first_fill_price_ticks = 0;
   std::int64_t last_fill_price_ticks = 0;
-  bool done = false;  // the last fill has ended the order
+  bool has_met_own_order = false;  // it has traded with an extended order of the same account
+  bool done = false;               // the last fill has ended the order
 
   // An attached order that has a limit price and holds its lock.
   static Taker Attached(OrderTable& orders, Symbol& symbol, OrderSlot slot) {
