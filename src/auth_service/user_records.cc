@@ -20,7 +20,7 @@ Record FromVault(std::string_view text, const Read& read) {
   return std::move(*record);
 }
 
-// An import writes millions of fields, and the log takes records at a limited rate.
+// Leaves out a default, because every node keeps the log's records in memory.
 template <class Value>
 void FieldIfSet(JsonWriter& json, std::string_view name, const Value& value) {
   if (value == Value()) {

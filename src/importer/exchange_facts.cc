@@ -213,7 +213,9 @@ Result<OpeningAmounts> ReadCredited(const ImportVenue& venue, const std::string&
       FetchRows(venue, OnCluster(facts.home).Add("what", "BALANCES").Add("name", name), "balances",
                 [&](JsonReader& row) {
                   const auto [asset, units] = FundsOfRow(row, facts);
-                  credited[{static_cast<std::uint64_t>(row.Number("accountId")), asset}] = units;
+                  if (facts.assets.contains(asset)) {  // unless another run has just created it
+                    credited[{static_cast<std::uint64_t>(row.Number("accountId")), asset}] = units;
+                  }
                 }));
   return credited;
 }

@@ -17,6 +17,9 @@ namespace {
 // At most 500 batches and about a megabyte per second.
 constexpr std::chrono::milliseconds kSubmitPause{2};
 constexpr int kPiecesPerPause = 8;
+// Only an operator's import adds this many records in one commit, and it waits for each.
+constexpr std::size_t kMinBulkWrites = 64;
+constexpr int kBulkPiecesPerPause = 64;
 constexpr std::size_t kMaxUploads = 16;
 constexpr std::size_t kMaxRecordCalls = 256;
 constexpr std::uint64_t kTicketMs = 5'000;
@@ -26,6 +29,18 @@ static_assert(kTicketMs / kSubmitPause.count() + kMaxUploads < RecordTable::kKep
 constexpr std::int64_t kOutcomeWaitNs = 200 * kNsPerMs;
 // After this time without progress, a batch's client is gone or an election has dropped its pieces.
 constexpr std::int64_t kUploadIdleNs = kNsPerSecond;
+
+int PiecesPerPause(std::string_view batch) {
+  if (!batch.starts_with(BeginBatch(RecordPriority::kAddition))) {
+    return kPiecesPerPause;
+  }
+  batch.remove_prefix(1);
+  std::size_t writes = 0;
+  while (TakeWrite(batch)) {
+    ++writes;
+  }
+  return writes < kMinBulkWrites ? kPiecesPerPause : kBulkPiecesPerPause;
+}
 
 }  // namespace
 
@@ -144,7 +159,8 @@ void RecordHandler::SubmitPieces() {
   if (is_pausing_ || upload == uploads_.end()) {
     return;
   }
-  for (int i = 0; i < kPiecesPerPause && upload->IsQueued() &&
+  const int pieces = PiecesPerPause(upload->batch.bytes);
+  for (int i = 0; i < pieces && upload->IsQueued() &&
                   deps_.submit(EncodePiece(upload->batch, upload->submitted));
        ++i) {
     upload->submitted += kRecordPieceBytes;
