@@ -8,11 +8,13 @@
 #include <string_view>
 #include <unordered_set>
 #include <utility>
+#include <vector>
 
 #include "auth_service/user_service.h"
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "base/os/text_encoding.h"
+#include "base/strings.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
 #include "gateway/ledger/address_patterns.h"
@@ -36,6 +38,51 @@ bool IsIntegerWithPoint(std::string_view text) {
   return text.ends_with(".0") && text.find_first_not_of("0123456789") == text.size() - 2;
 }
 
+// As in 123.456.789.
+bool IsIntegerInGroups(std::string_view text) {
+  const auto groups = SplitAt(text, '.');
+  return groups.size() > 1 && groups[0].size() <= 3 &&
+         text.find_first_not_of("0123456789.") == std::string_view::npos &&
+         std::all_of(groups.begin() + 1, groups.end(),
+                     [](auto group) { return group.size() == 3; });
+}
+
+bool WasTakenForNumber(std::string_view text) {
+  return IsRoundedToExponent(text) || IsIntegerWithPoint(text) || IsIntegerInGroups(text);
+}
+
+// What programs write for a missing value, and a spreadsheet for an error.
+bool IsPlaceholder(std::string_view text) {
+  constexpr auto kWords = std::to_array<std::string_view>(
+      {"-", "na", "n/a", "nan", "null", "none", "nil", "undefined", "inf", "-inf", "infinity"});
+  return std::ranges::count(kWords, LowerCase(text)) != 0 ||
+         (text.starts_with('#') && text.find_first_of("!?/") != std::string_view::npos);
+}
+
+std::string JoiningId(const ImportFile& file, const ImportFile::Row& row) {
+  const std::string& id = file.Field(row, "userId");
+  return IsIntegerWithPoint(id) ? id.substr(0, id.size() - 2) : id;
+}
+
+// A spreadsheet keeps 15 digits of a number, and writes zeros for the rest. One long number with
+// other digits there shows that the file was never in a spreadsheet.
+void CheckLongNumbers(ImportFile& file, std::string_view column) {
+  constexpr std::size_t kKeptDigits = 15;
+  std::vector<const ImportFile::Row*> rounded;
+  for (const ImportFile::Row& row : file.table().rows) {
+    const std::string& text = file.Field(row, column);
+    if (text.size() > kKeptDigits && std::ranges::all_of(text, IsDigit)) {
+      if (text.find_first_not_of('0', kKeptDigits) != std::string::npos) {
+        return;
+      }
+      rounded.push_back(&row);
+    }
+  }
+  for (const ImportFile::Row* row : rounded) {
+    file.AddError(*row, column, "looks rounded to the 15 digits that a spreadsheet keeps");
+  }
+}
+
 class CustomerChecks {
  public:
   CustomerChecks(ImportFiles& files, const ExchangeFacts& facts, const PlannedListings& listings,
@@ -56,6 +103,9 @@ class CustomerChecks {
         CheckAddress(files_.addresses, row);
       }
     }
+    CheckLongNumbers(files_.users, "user");
+    CheckLongNumbers(files_.addresses, "address");
+    CheckLongNumbers(files_.addresses, "tag");
     CheckPools();
     return std::move(planned_);
   }
@@ -75,7 +125,7 @@ class CustomerChecks {
 
   void CheckUser(ImportFile& file, const Row& row) {
     const std::string name = LowerCase(file.Field(row, "user"));
-    if (const std::string& id = file.Field(row, "userId"); IsRoundedToExponent(id)) {
+    if (const std::string id = JoiningId(file, row); IsRoundedToExponent(id)) {
       file.AddError(row, "userId", kShownAsNumber);
     } else if (!id.empty() &&
                CheckIsFirst(file, row.line, id, "the id " + PrintableText(id), id_lines_)) {
@@ -86,7 +136,7 @@ class CustomerChecks {
       return;
     }
     const auto known = facts_.users.find(name);
-    if (IsRoundedToExponent(name) || IsIntegerWithPoint(name)) {
+    if (WasTakenForNumber(name)) {
       file.AddError(row, "user", kShownAsNumber);
     } else if (const auto valid = UserName(name); !valid) {
       file.AddError(row, "user", "is invalid. " + valid.error().message);
@@ -122,7 +172,7 @@ class CustomerChecks {
   // Returns nullopt after an error.
   std::optional<std::string> UserOf(ImportFile& file, const Row& row) {
     const std::string name = LowerCase(file.Field(row, "user"));
-    const std::string& id = file.Field(row, "userId");
+    const std::string id = JoiningId(file, row);
     if (files_.users.is_unreadable()) {
       return name.empty() ? id : name;
     }
@@ -308,15 +358,14 @@ class CustomerChecks {
   static bool CheckAddressText(ImportFile& file, const Row& row, std::string_view column,
                                std::size_t max_bytes) {
     const std::string& text = file.Field(row, column);
-    if (IsRoundedToExponent(text) || IsIntegerWithPoint(text)) {
+    if (WasTakenForNumber(text)) {
       file.AddError(row, column, kShownAsNumber);
     } else if (!IsPaymentText(text, max_bytes)) {
       file.AddError(row, column,
                     fmt::format("must be up to {} visible ASCII characters, without quotes, commas "
                                 "and semicolons",
                                 max_bytes));
-    } else if (text == "NA" || EqualsIgnoringCase(text, "nan") || text == "null" ||
-               text == "None") {
+    } else if (IsPlaceholder(text)) {
       file.AddError(row, column, "may stand for a missing value: leave such a field empty");
     } else {
       return true;

@@ -58,14 +58,16 @@ def test_a_dry_run_reports_every_error_with_its_line_and_an_import_with_errors_c
         users="user\nann\nANN\nstranger\nno name\n4.91701E+11\nben\n",
         balances='user,asset,amount\nann,USDT,2.10E+06\nann,BTC,"1,234"\nann,ETH,1,234\nben,BTC,0.123456789\nnobody,BTC,1\nben,X,1\nben,ETH,-1\n'
                  "ann,SHIB,30000000000\nben,SHIB,30000000000\nben,shib,1\nben,USDT,2.5\n",
-        addresses=f"user,network,address,tag\nann,ETH,0x{'ab' * 20},\nben,eth,0x{'AB' * 20},\nben,TRX,T1,\nann,ETH,0x1,\nben,ETH,0x2,1.23457E+11\nben,ETH,T2,\nben,ETH,0x1,7\n")
+        addresses=f"user,network,address,tag\nann,ETH,0x{'ab' * 20},\nben,eth,0x{'AB' * 20},\nben,TRX,T1,\nann,ETH,0x1,\nben,ETH,0x2,1.23457E+11\nben,ETH,T2,\nben,ETH,0x1,7\n"
+                  "ben,ETH,0x3,123.456.789\nben,ETH,0x4,#N/A\nann,ETH,0x5,1234567890123450000\n")
     expected = {"assets.csv:3": "scale 8", "assets.csv:4": "also on line 2", "assets.csv:5": "scale",
                 "markets.csv:2": "tickSize", "markets.csv:3": "No such asset", "markets.csv:4": "exists with baseAsset ETH",
                 "users.csv:3": "also on line 2", "users.csv:4": "has registered", "users.csv:5": "is invalid", "users.csv:6": "for a number",
                 "balances.csv": "ceiling", "balances.csv:2": "lost digits", "balances.csv:3": "ambiguous", "balances.csv:4": "comma", "balances.csv:5": "8 decimals",
                 "balances.csv:6": "not among", "balances.csv:7": "neither", "balances.csv:8": "below 0", "balances.csv:11": "also on line 10",
                 "addresses.csv:3": "also on line 2", "addresses.csv:4": "no terms", "addresses.csv:5": "another address", "addresses.csv:6": "for a number",
-                "addresses.csv:7": "must match", "addresses.csv:8": "without a tag"}
+                "addresses.csv:7": "must match", "addresses.csv:8": "without a tag", "addresses.csv:9": "for a number", "addresses.csv:10": "missing value",
+                "addresses.csv:11": "15 digits"}
     before = venue.admin("audit", "show"), venue.manage("log")
     for more in (["--dry-run"], []):
         output = venue.admin("import", *files, "--codes", tmp_path / "codes.csv", *more, code=2)
@@ -85,7 +87,7 @@ def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, 
         markets="pair;base;quote;tick_size;step_size;taker_fee\nADAUSDT;ada;usdt;0,0001;0,1;0,001\n",
         users='id,email,street\n7,Cleo@example.com,"1 Main St\ndan@example.com"\n8,+4917012345,NULL\n',
         balances=" member_id | currency | free | locked\n-----------+----------+------+-------\n 7 | ada | 1.250 | 0.5\n 8 | btc | 1e-08 | 0E-8\n 8 | eth | 0 | 0\n(3 rows)\n",
-        addresses="user_id,chain,address\n7,eth,0xCleo\n7,eth,0xCleo\n")
+        addresses="user_id,chain,address\n7.0,eth,0xCleo\n7,eth,0xCleo\n")
     command = ["import", *files, "--name", "db", "--codes", tmp_path / "codes.csv"]
     assert "not imported: street" in venue.admin(*command)
     codes = read_codes(tmp_path / "codes.csv")
