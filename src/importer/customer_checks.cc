@@ -330,11 +330,17 @@ class CustomerChecks {
     }
     for (const auto& [key, units] : unlisted) {
       const auto& [account, asset] = key;
-      file.AddError(
-          0, fmt::format("an earlier run has credited {} {} to {} (account {}), but the "
-                         "row is gone. Put it back, or give a new import its own --name",
-                         AmountText(units, listings_.assets.at(asset).scale), asset,
-                         names.contains(account) ? names.at(account) : "a lost user", account));
+      const std::string credit = "an earlier run has credited " +
+                                 AmountText(units, listings_.assets.at(asset).scale) + " " + asset;
+      const auto name = names.find(account);
+      file.AddError(0,
+                    name == names.end()
+                        ? fmt::format("{} to account {}, whose user the Auth service has lost. A "
+                                      "new import would credit it twice: see `auth user attach`",
+                                      credit, account)
+                        : fmt::format("{} to {}, but the row is gone. Put it back, or give other "
+                                      "customers their own --name",
+                                      credit, name->second));
     }
   }
 
