@@ -104,7 +104,7 @@ def open_objects(node, path=""):
 
 
 def is_futures_path(path):
-    return path.startswith(("/fapi/", "/futures/", "/sapi/v1/futures/"))
+    return path.startswith(("/fapi/", "/futures/", "/sapi/v1/futures/transfer"))
 
 
 @dataclasses.dataclass(frozen=True)

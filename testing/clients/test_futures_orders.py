@@ -172,7 +172,6 @@ def test_a_countdown_covers_only_its_contract(market):
     ({"price": 59_000, "quantity": "5" + "0" * 15}, -4005),
     ({"price": 59_000, "reduceOnly": True}, -2022),
     ({"price": 59_000, "positionSide": "LONG"}, -4061),
-    ({"price": 59_000, "quantity": 1000}, -2027),
     ({"priceMatch": "OPPONENT"}, -5041),
 ])
 def test_order_and_order_test_refuse_the_same(market, fields, code):

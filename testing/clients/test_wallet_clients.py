@@ -104,12 +104,11 @@ def read_like_rotki(customer):
     funding = customer.session.post(f"http://{customer.address}/sapi/v1/asset/get-funding-asset", data=customer.signed_text(recvWindow=10_000), timeout=20,
                                     headers={"X-MBX-APIKEY": customer.key, "Content-Type": "application/x-www-form-urlencoded"})
     absent = [funding.json(), customer.signed("GET", "/sapi/v1/futures/loan/wallet")["crossCollaterals"], rows("/dapi/v1/balance"),
-              rows("/sapi/v1/bswap/liquidity"), history("convert/tradeFlow", 30, limit=1000)]
+              rows("/fapi/v2/balance"), rows("/sapi/v1/bswap/liquidity"), history("convert/tradeFlow", 30, limit=1000)]
     for kind, options in (("flexible", {"type": "BONUS"}), ("locked", {})):
         absent += [rows(f"/sapi/v1/simple-earn/{kind}/position", current=1, size=100), history(f"simple-earn/{kind}/history/rewardsRecord", 30, size=100, **options)]
     absent += [history("fiat/payments", 89, transactionType=kind) for kind in (0, 1)]
     assert absent == [[]] * len(absent)
-    assert not any(Decimal(one["balance"]) for one in rows("/fapi/v2/balance"))
 
     events = {one["id"]: (one["coin"], Decimal(one["amount"])) for one in history("capital/deposit/hisrec", 89)}
     events |= {one["id"]: (one["coin"], -Decimal(one["amount"]) - Decimal(one["transactionFee"])) for one in history("capital/withdraw/history", 89)}
@@ -152,6 +151,7 @@ def test_pages_and_filters_cover_the_manual_payments_of_all_clusters(venue):
 
 async def test_ccxt_reads_fiat_and_manual_payments_and_names_an_address(venue):
     async with ccxt_at(venue.address, venue.keys["taker"]) as client:
+        client.enableRateLimit = False  # ccxt would pause 30 s after each request to fiat/orders
         deposits = await client.fetch_deposits("EUR")
         assert sorted((one["amount"], one["status"]) for one in deposits) == [(amount, "ok") for amount in (1, 2, 3, 4, 5, 6, 500)]
         assert await client.fetch_deposits(params={"fiat": True}) == deposits

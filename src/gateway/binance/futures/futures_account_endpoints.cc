@@ -117,6 +117,10 @@ void FuturesAccountEndpoints::Balance(const ApiCall& call, ParameterReader& read
   if (!ValidateParameters(call, reader)) {
     return;
   }
+  // Accounting tools read this wallet even if the exchange has no contract.
+  if (state_.reference.FindMarginAsset() == nullptr) {
+    return call.reply->Send({.body = "[]"});
+  }
   RespondWithPositions(call, nullptr, [this](JsonWriter& json, const QueryResponse& result) {
     WriteFuturesBalance(json, result.futures, state_.reference, result.time_ns);
   });
