@@ -330,7 +330,7 @@ paths:
           description: Success
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/DelistingAct'}
+              schema: {$ref: '#/components/schemas/SymbolDelistingAct'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
@@ -2178,7 +2178,7 @@ components:
         assetId: {type: integer}
         scale: {type: integer}
         formerNames: {type: array, items: {type: string}, description: Oldest first. Only a renamed asset has them}
-    DelistingAct:
+    SymbolDelistingAct:
       type: object
       additionalProperties: false
       required: [act, position, audit, symbol, symbolId, status]
