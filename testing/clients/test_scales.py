@@ -15,6 +15,7 @@ from decimal import ROUND_UP, Decimal
 
 import pytest
 import requests
+from cluster import Cluster
 from exchange import LOCKSTEP, ROOT, Exchange, wait_until, write_certificate
 from rest import Rest
 
@@ -47,14 +48,24 @@ def test_the_ceilings_come_first_and_leave_the_output_for_scripts_alone(exchange
     assert "-9003" in admin(exchange, f"{symbol} --price 0.000012 --dry-run").stderr
 
 
-def test_open_market_creates_nothing_until_all_scales_are_valid(exchange, tmp_path):
+@pytest.fixture
+def cluster():
+    running = Cluster()
+    yield running
+    running.stop()
+
+
+def test_open_market_creates_nothing_until_all_scales_are_valid(cluster, tmp_path):
     write_certificate(tmp_path, "authority")
     (tmp_path / "chain.pem").rename(tmp_path / "ca.pem")
-    (tmp_path / "keys.json").write_text(json.dumps(exchange.keys))
-    (tmp_path / "members.txt").write_text(f"http://{exchange.address}\n")
+    (tmp_path / "keys.json").write_text(json.dumps(cluster.keys))
+    (tmp_path / "members.txt").write_text(",".join(f"http://127.0.0.1:{port}" for port in cluster.http))
+
+    def scales():
+        return {row["asset"]: row["scale"] for row in Rest(cluster.address, cluster.keys["admin"]).signed("GET", "/admin/v1/assets")}
 
     def open_market(options):
-        command = [LOCKSTEP, "cluster", "open-market", "PEPE", "IDR", "--directory", str(tmp_path), "--wait", "20", *options.split()]
+        command = [LOCKSTEP, "cluster", "open-market", "PEPE", "IDR", "--directory", str(tmp_path), *options.split()]
         return subprocess.run(command, capture_output=True, text=True, stdin=subprocess.DEVNULL)
 
     terms = "--base-supply 420e12 --quote-usd-price 0.00006 --tick-size 0.00001 --step-size 1"
@@ -62,10 +73,10 @@ def test_open_market_creates_nothing_until_all_scales_are_valid(exchange, tmp_pa
     assert re.search(r"PEPE gets scale 3.+IDR gets scale 4.+PEPEIDR gets price scale 5 and quantity scale 0", shown, re.DOTALL), shown
     assert "below one tick" in open_market(f"{terms} --price 0.000001").stderr
     assert "less than the supply" in open_market(f"{terms} --base-scale 8").stderr
-    assert "PEPE" not in admin(exchange, "asset list").stdout
+    assert "PEPE" not in scales()
     opened = open_market(terms)
-    assert opened.stdout.startswith("PEPEIDR is open") and opened.stderr == shown
-    assert re.search(r"PEPE +\d+ +3\nIDR +\d+ +4\n", admin(exchange, "asset list").stdout)
+    assert opened.stdout.startswith("PEPEIDR is open") and opened.stderr.endswith(shown)
+    assert scales().items() >= {("PEPE", 3), ("IDR", 4)}
     assert "already exists" in open_market("--price-scale 2 --quantity-scale 0").stdout
     assert open_market(f"{terms} --base-scale 2").returncode != 0
 
