@@ -14,6 +14,12 @@
 #include "protocol/rules.h"
 
 namespace lockstep {
+namespace {
+
+// The engine's margin check bounds a position together with its open orders.
+constexpr ScaledAmount kContractNotionalCeiling = {PowerOfTen(18), kContractScale};
+
+}  // namespace
 
 double ScaledAmount::Estimate() const {
   return static_cast<double>(units) / static_cast<double>(PowerOfTen(scale));
@@ -48,7 +54,7 @@ SymbolCeilings CeilingsOf(const SymbolScales& scales, bool is_contract) {
           .min_step_size = {1, scales.quantity},
           .max_price = {limits::kMaxAmount / PowerOfTen(std::max(price_divisor, 0)), scales.price},
           .max_quantity = {limits::kMaxAmount / PowerOfTen(quantity_divisor), scales.quantity},
-          .max_notional = AssetCeiling(scales.quote),
+          .max_notional = is_contract ? kContractNotionalCeiling : AssetCeiling(scales.quote),
           .max_volume = {kMaxVolume, scales.quantity},
           .rounds = spare_decimals < 0};
 }

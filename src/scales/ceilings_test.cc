@@ -42,6 +42,7 @@ TEST(CeilingsTest, AContractIsBoundByItsMarkPriceAndNotByItsBaseAsset) {
       CeilingsOf({.base = 8, .quote = 8, .price = 1, .quantity = 3}, true);
   EXPECT_EQ(contract.max_price.Text(), "46,116,860,184.2");
   EXPECT_EQ(contract.max_quantity.Text(), "4,611,686,018,427,387.903");
+  EXPECT_EQ(contract.max_notional.Text(), "10,000,000,000");
 }
 
 TEST(CeilingsTest, RulesNineAllowTwoMoreDecimals) {
