@@ -190,7 +190,7 @@ test("each role is offered only its own actions", async () => {
     ];
     return [...new Set(texts)].join(", ");
   };
-  assert.equal(await offers(staff.support), "");
+  assert.equal(await offers(staff.support), "Reset password");
   assert.equal(
     await offers(staff.risk),
     "Halt all, Cancel only, Halt, Cancel orders, Close positions, Freeze",
