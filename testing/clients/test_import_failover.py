@@ -1,8 +1,9 @@
-"""Customers are imported into an exchange from the shipped bundles, through its Coordinators, while the leader is killed.
+"""Customers are imported into an exchange from the shipped bundles, through its Coordinators, while the leader is killed twice.
 
 LOCKSTEP_CUSTOMERS sets their number."""
 
 import os
+import signal
 import subprocess
 import time
 
@@ -28,19 +29,29 @@ def test_the_ledger_equals_the_files_after_a_leader_was_killed(tmp_path):
         customers = Customers(CUSTOMERS, ["USDT", "BTC", "ETH", "SOL"], "PLAY")
         listings = write_files(tmp_path, assets="asset,scale\nSOL,8\nBTC,8\n", markets="symbol,base,quote,tickSize,stepSize,cluster\nSOLUSDT,SOL,USDT,0.01,0.001,B\n")
         command = [*admin, site.all("coordinator"), "import", "--auth", site.all("auth"), "--codes", tmp_path / "codes.csv", *listings, *customers.write(tmp_path)]
-        began, cpu_before, killed = time.monotonic(), cpu_seconds(), None
+        began, cpu_before, killed = time.monotonic(), cpu_seconds(), []
         with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as tool:
             for line in tool.stdout:
                 print(f"{time.monotonic() - began:6.1f} s  {line}", end="")
                 if not killed and line.startswith("import: users: ") and int(line.split()[2]) >= (CUSTOMERS // 2 if CUSTOMERS > 20_000 else 0):
-                    killed = site.leader()
-                    killed.units["node"].running.kill()
+                    killed.append(site.leader())
+                    killed[0].units["node"].kill()
+                    killed[0].start("node")
+                if len(killed) == 1 and line.startswith("import: balances: "):
+                    tool.send_signal(signal.SIGSTOP)  # until the cluster can lose another member
+                    try:
+                        killed[0].await_unit("node")
+                        killed.append(site.leader())
+                    finally:
+                        tool.send_signal(signal.SIGCONT)
+                    killed[1].units["node"].kill()
         print(f"{CUSTOMERS} customers: {time.monotonic() - began:.1f} s, {cpu_seconds() - cpu_before:.1f} s of CPU in all processes")
-        assert tool.returncode == 0 and killed
+        assert tool.returncode == 0 and len(killed) == 2
 
         coordinator = site.leader().address("coordinator")
         codes = read_codes(tmp_path / "codes.csv")
-        ledger = subprocess.run([*admin, coordinator, "ledger", "--cluster", "A"], capture_output=True, text=True, check=True).stdout
+        ledger = retried(lambda: subprocess.run([*admin, coordinator, "ledger", "--cluster", "A"], capture_output=True, text=True, check=True).stdout,
+                         subprocess.CalledProcessError)
         assert opening_rows(ledger, codes) == customers.balances
         assert {"symbol": "SOLUSDT", "cluster": "B"}.items() <= fetch_json(f"http://{coordinator}/coordinator/v1/map")["symbols"][-1].items()
         again = subprocess.run(command, capture_output=True, text=True, check=True)

@@ -150,7 +150,7 @@ def walk_custody(call, customer):
     customer.signed("GET", "/sapi/v1/capital/deposit/address", coin="USDT")
     call("POST", "custody/deposit", externalId="one", asset="USDT", amount="5", **address)
     call("POST", "custody/deposit", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7, arrivalSeconds=now_ms() // 1000)
-    call("PUT", "custody/terms", asset="USDT", network="PLAY", withdrawalStep="0.01", depositEnable="true", minDeposit=1, memoRequired="false",
+    call("PUT", "custody/terms", asset="USDT", network="PLAY", withdrawalStep="0.01", depositEnable=True, minDeposit="1", memoRequired=False,
          addressRegex=".+", memoRegex=".+")
     small = {"externalId": "small", "asset": "USDT", "amount": "0.5000000001"}
     call("POST", "custody/deposit", **small, **address)
