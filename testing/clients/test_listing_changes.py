@@ -42,7 +42,7 @@ def test_a_delisting_follows_its_market_and_leaves_nothing_locked(clusters):
     maker = Rest(clusters.edge, clusters.keys["maker"])
     buy = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": 1, "price": 1000}
     order = maker.signed("POST", "/api/v3/order", **buy)
-    maker.signed("POST", "/api/v3/order", **buy | {"type": "STOP_LOSS_LIMIT", "stopPrice": 900})
+    maker.signed("POST", "/api/v3/order", **buy, icebergQty="0.5")
     assert "lies in the past" in run(clusters, "symbol delist BTCUSDT --at 2020-01-01", 1)
     for symbol in ("BTCUSDT", "ETHUSDT"):
         run(clusters, f"symbol delist {symbol} --at {FAR_AHEAD_MS}")
@@ -71,7 +71,7 @@ def test_a_delisting_follows_its_market_and_leaves_nothing_locked(clusters):
 
 def test_a_rename_moves_no_money_while_a_cluster_is_down_and_transfers_are_in_flight(clusters):
     key = clusters.keys["taker"]
-    account = key["accountId"]
+    account = Rest(clusters.edge, key).signed("GET", "/api/v3/account")["uid"]
     deposit = f"custody deposit MATIC PLAY 100 --id tx --account {account}"
     run(clusters, "asset create MATIC --scale 8 --id 20")
     run(clusters, "custody terms MATIC PLAY")
@@ -79,7 +79,7 @@ def test_a_rename_moves_no_money_while_a_cluster_is_down_and_transfers_are_in_fl
     run(clusters, f"deposit {account} MATIC 10 --source 9 --number 1 --cluster B")
 
     def settle():
-        wait_until(lambda: all(not json.loads(run(clusters, "--json transfers", at=name))["transfers"] for name in "AB"))
+        wait_until(lambda: all(pair["open"] == 0 for name in "AB" for pair in json.loads(run(clusters, "--json transfers", at=name))["clusters"]))
         return [{name: free for name, (free, _) in balances(clusters.address(cluster), key).items() if name in ("MATIC", "POL", "POL2")} for cluster in "AB"]
 
     # Only A has the new name: B's transfer arrives, and A's returns.

@@ -120,6 +120,7 @@ test("deposited, with 18 decimals", async () => {
   await showView(wallet, "deposit");
   await expectText(wallet, "#deposit-address", new RegExp(DEPOSIT_ADDRESS, "i"));
   await deposit("MATIC", "first", "1000.123456789012345678");
+  await wallet.reload();
   await expectText(wallet, "#deposits", /1,000\.12345678 MATIC/);
 });
 
@@ -144,10 +145,11 @@ test("traded", async () => {
 
 test("renamed", async () => {
   await ops.click("#rename-asset");
-  await rename("MATIC", "pol");
   await review(ops, "ops-rename");
+  await rename("MATIC", "pol");
   await confirm(ops);
   assert.deepEqual(await balances(), { POL: [650.12345678, 150], USDT: [60, 40] });
+  await wallet.reload();
   await expectText(wallet, "#deposits", /1,000\.12345678 POL/);
   const { address } = await asAlice("GET", "/sapi/v1/capital/deposit/address", { coin: "POL" });
   assert.equal(address.toLowerCase(), DEPOSIT_ADDRESS.toLowerCase());
@@ -195,6 +197,7 @@ test("withdrawn, and the books equal the custody's", async () => {
   await custody("POST", "deposit/approve", { externalId: "late" });
   const withdrawal = { coin: "POL", address: HOME_ADDRESS, amount: "807.12345678" };
   const { id } = await asAlice("POST", "/sapi/v1/capital/withdraw/apply", withdrawal);
+  await custody("POST", "withdrawal/approve", { id });
   await custody("POST", "withdrawal/claim", { id, claimant: "1" });
   await custody("POST", "withdrawal/confirm", { id, claimant: "1", txId: "out" });
   assert.deepEqual(await balances(), { USDT: [100, 0] });
