@@ -113,6 +113,7 @@ TEST_F(ActionQueueTest, ALaterClusterGetsOnlyAssetsAndFreezesInForce) {
   Add(AdminEndpointId::kCreateAsset);
   Drain("A", DeliveryState::kRefused);
   const std::uint64_t asset = Add(AdminEndpointId::kCreateAsset);
+  const std::uint64_t renaming = Add(AdminEndpointId::kRenameAsset);
   const std::uint64_t freeze = Add(AdminEndpointId::kAccountStatus);
   Add(AdminEndpointId::kAccountStatus, "8");
   Add(AdminEndpointId::kAccountStatus, "8", "ACTIVE");
@@ -120,7 +121,7 @@ TEST_F(ActionQueueTest, ALaterClusterGetsOnlyAssetsAndFreezesInForce) {
   Add(AdminEndpointId::kClosePositions);
   Drain("A");
   const auto stale = std::exchange(members_, {.epoch = 2, .clusters = {"A", "C"}});
-  EXPECT_EQ(Drain("C"), (Numbers{asset, freeze}));
+  EXPECT_EQ(Drain("C"), (Numbers{asset, renaming, freeze}));
   EXPECT_EQ(queue_.Next(stale)->back().cluster, "C");
   EXPECT_TRUE(queue_.List(true)->empty());
 }

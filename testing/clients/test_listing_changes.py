@@ -87,6 +87,8 @@ def test_a_rename_moves_no_money_while_a_cluster_is_down_and_transfers_are_in_fl
     run(clusters, f"transfer {account} MATIC 1 --to A", at="B")
     run(clusters, f"transfer {account} POL 2 --to B", at="A")
     assert settle() == [{"POL": 101}, {"MATIC": 9}]
+    run(clusters, "symbol create MATICUSDT --base MATIC --quote USDT --price-scale 4 --quantity-scale 1 --id 20 --cluster A")
+    assert "UNKNOWN_ASSET" in run(clusters, "symbol move MATICUSDT --to B", 1)
 
     clusters.kill("B0")
     assert "cluster B: PENDING" in run(clusters, "asset rename MATIC POL2", 1)
@@ -99,6 +101,7 @@ def test_a_rename_moves_no_money_while_a_cluster_is_down_and_transfers_are_in_fl
     # The transfer and the rename race to B.
     assert settle() in ([{"POL2": 97}, {"POL2": 13}], [{"POL2": 101}, {"POL2": 9}])
     assert [one["assetId"] for one in json.loads(run(clusters, "--json asset list --cluster B")) if one["assetId"] >= 20] == [20]
+    run(clusters, "symbol move MATICUSDT --to B")
     assert "nothing differs" in run(clusters, "reconcile").lower()
 
 
