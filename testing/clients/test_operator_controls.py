@@ -164,6 +164,14 @@ def test_finance_collects_with_a_second_operator_in_a_new_installation(tmp_path)
         assert "-9022" in venue.run(collect, fiona, code=1)
 
 
+def test_a_threshold_follows_its_asset_to_a_new_name(tmp_path):
+    (tmp_path / "exchange.toml").write_text('[operators]\nsecond_operator_above = "ETH=10"\n')
+    with Venue("--config", tmp_path / "exchange.toml") as venue:
+        venue.run("asset rename ETH ETH2")
+        venue.run("deposit 1 ETH2 10 --source 9 --number 1")
+        assert "-9022" in venue.run("deposit 1 ETH 1 --source 9 --number 2", code=1)
+
+
 def test_a_reset_suspends_withdrawals_for_the_set_time(upgraded):
     dave, erin = upgraded.customer("dave"), upgraded.customer("erin")
     assert "suspended for 24 hours" in upgraded.manage("user password dave --without-authenticator")
