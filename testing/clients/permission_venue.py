@@ -29,7 +29,7 @@ ORDER = {"side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01
 OTO = ("symbol", "workingType", "workingSide", "workingQuantity", "workingPrice", "workingTimeInForce", "pendingSide", "pendingQuantity", "pendingType", "pendingPrice",
        "pendingTimeInForce")
 VALUES = {
-    "plan": "0" * 32, "name": "old", "rows": "1,USDT,1", "what": "PASSWORD",
+    "plan": "0" * 32, "name": "old", "rows": "1,USDT,1", "what": "PASSWORD", "transactionType": 0,
     "symbol": "BTCUSDT", "pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "cancelReplaceMode": "ALLOW_FAILURE", "newQty": "0.009",
     "countdownTime": 60_000, "aboveType": "STOP_LOSS", "belowType": "LIMIT_MAKER", "workingType": "LIMIT", "workingSide": "BUY", "workingQuantity": "0.01",
     "workingPrice": 900, "workingTimeInForce": "GTC", "pendingSide": "SELL", "pendingQuantity": "0.01", "pendingType": "LIMIT", "pendingPrice": 2000,

@@ -63,7 +63,7 @@ TEST_F(UserImportTest, ACodeWorksOnceAndUntilItExpires) {
   EXPECT_EQ(users().Find("ann")->held_until_ms, 0);
   Import({"ann"}, true);
   EXPECT_EQ(Redeem("ann"), -9118);
-  LogIn("ann");
+  EXPECT_EQ(LogIn("ann").user, "ann");
   clock_.AdvanceNs(kNsPerDay);
   EXPECT_EQ(Redeem("ben"), -9118);
   EXPECT_FALSE(Log().contains(HashOfPasswordCode("ann", kOneTimeCode)));
