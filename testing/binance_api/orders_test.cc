@@ -6,7 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "protocol/rules.h"
 #include "testing/binance_api/gateway_fixture.h"
+#include "testing/support/commands.h"
 
 namespace lockstep {
 namespace {
@@ -272,6 +274,8 @@ TEST(BinanceOrders, TestPlacesNothing) {
 
 TEST(BinanceOrders, TestGetsTheErrorOfTheOrderButNeedsNoFunds) {
   BinanceFixture fixture;
+  fixture.Apply(
+      testing::Bytes(testing::ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
   fixture.Signed(kPost, kOrder, LimitParameters("SELL", "1", "100", "&newClientOrderId=taken"),
                  fixture.maker);
   fixture.Signed(kPost, kOrder, LimitParameters("BUY", "0.5", "100"), fixture.taker);

@@ -230,7 +230,8 @@ TEST_F(BooksTest, RetentionDropsRowsButKeepsTotalsAndPayments) {
     Trade(1, 10 * kNsPerMinute);
   }
   EXPECT_GE(market_.now_ns(), market_.entries().front().timestamp_ns + kNsPerHour);
-  EXPECT_THAT(Amounts({.account = AccountId(2), .kind = PaymentKind::DEPOSIT}), ElementsAre(5));
+  EXPECT_THAT(Amounts({.account = AccountId(2), .kind = PaymentKind::DEPOSIT}),
+              ElementsAre(1'000'000'000'000'000, 1'000'000'000'000'000, 5));
   Read(*recorder_,
        [&](const BooksView& books) { EXPECT_EQ(books.TrialBalance(0, old.end_ns).size(), 8U); });
 }
