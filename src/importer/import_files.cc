@@ -141,7 +141,9 @@ void ImportFile::AddError(const Row& row, std::string_view column, const std::st
 
 std::vector<std::string> ImportFile::Errors() const {
   std::vector<NamedTable::BadRow> sorted = errors_;
-  std::ranges::stable_sort(sorted, {}, &NamedTable::BadRow::line);
+  std::ranges::stable_sort(sorted, {}, [](const NamedTable::BadRow& error) {
+    return error.line == 0 ? UINT64_MAX : error.line;
+  });
   std::vector<std::string> texts;
   texts.reserve(sorted.size());
   for (NamedTable::BadRow& error : sorted) {
