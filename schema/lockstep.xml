@@ -1664,7 +1664,7 @@
     <field name="book" id="8" type="LedgerBook"/>
     <field name="counterBook" id="9" type="LedgerBook"/>
     <field name="reason" id="10" type="LedgerReason"/>
-    <field name="reserved8" id="11" type="uint8"/>
+    <field name="reserved8" id="11" type="uint8" description="1 from rules 9 on: a manual credit or debit also belongs in the wallet's histories"/>
     <data name="note" id="12" type="varString" description="An external id, a client's id, or the other cluster"/>
   </sbe:message>
   <sbe:message name="HouseFunds" id="124" description="A fee account or an insurance fund: the response to CollectFunds, and a row of a HOUSE_FUNDS query">

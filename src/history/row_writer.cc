@@ -11,7 +11,6 @@
 #include "base/time_units.h"
 #include "history/api/history.h"
 #include "history/api/unwritten_orders.h"
-#include "history/folds/manual_payments.h"
 #include "history/folds/payment_rows.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
@@ -108,7 +107,6 @@ Status RowWriter::Load() {
   stored_position_ = log_position;
   Status loaded = completeness_.Load(store_);
   loaded = loaded.ok() ? RepairTrailingStops(store_, stored_position_) : loaded;
-  loaded = loaded.ok() ? AddMissingManualPayments(store_, stored_position_) : loaded;
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
   loaded = loaded.ok() ? ledger_.Load(store_) : loaded;
   loaded = loaded.ok() ? imports_.Load() : loaded;
@@ -311,7 +309,6 @@ void RowWriter::FinishBatch() {
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
   rows_.Put(LogPositionKey(), value);
   rows_.Put(RepairedPositionKey(), value);
-  rows_.Put(ManualPaymentsPositionKey(), value);
   completeness_.Mark(rows_);
   rows_.Sort();
   if (exports_.ListChanges(folded_position_, rows_)) {

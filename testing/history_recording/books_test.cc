@@ -18,10 +18,7 @@
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/api/history.h"
-#include "history/folds/manual_payments.h"
 #include "history/history_recorder.h"
-#include "history/store/keys.h"
-#include "history/store/store.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Posting.h"
 #include "protocol/custody.h"
@@ -291,7 +288,7 @@ TEST_F(BooksTest, TransfersAreListedByOwnerAndDirection) {
               ElementsAre(9));
 }
 
-TEST_F(BooksTest, ManualPaymentsAreListedEvenIfAnEarlierBuildHasRecordedThem) {
+TEST_F(BooksTest, ManualPaymentsAreListed) {
   Begin(Options());
   // Two of the entry's commands differ only in their source.
   market_.Apply(std::vector<testing::Command>{
@@ -304,29 +301,6 @@ TEST_F(BooksTest, ManualPaymentsAreListedEvenIfAnEarlierBuildHasRecordedThem) {
   const PaymentQuery withdrawals{.account = AccountId(1), .kind = PaymentKind::WITHDRAWAL};
   EXPECT_THAT(Amounts(deposits), ElementsAre(7, 7, 1'000'000'000'000'000, 1'000'000'000'000'000));
   EXPECT_THAT(Amounts(withdrawals), ElementsAre(9));
-  std::vector<Payment> recorded;
-  Read(*recorder_, [&](const BooksView& books) { recorded = books.Payments(deposits); });
-  recorder_.reset();
-
-  {
-    const auto store = HistoryStore::Open(Options().directory);
-    ASSERT_TRUE(store);
-    std::vector<HistoryKey> keys = {ManualPaymentsPositionKey()};
-    HistoryCursor payments(**store, HistoryKey(HistoryTable::kPayments));
-    for (bool more = payments.SeekToFirst(); more; more = payments.Next()) {
-      keys.push_back(HistoryKey::FromBytes(payments.key()));
-    }
-    for (const HistoryKey& key : keys) {
-      ASSERT_TRUE((*store)->Erase(key).ok());
-    }
-  }
-  HistoryMarket restarted(71);
-  const auto recorder = Open(restarted);
-  restarted.Replay(market_.entries());
-  Read(*recorder, [&](const BooksView& books) {
-    EXPECT_TRUE(books.Payments(deposits) == recorded);
-    EXPECT_EQ(books.Payments(withdrawals).size(), 1U);
-  });
 }
 
 }  // namespace

@@ -304,7 +304,7 @@ struct Symbol {
   }
 
   // Derives the units and bounds from the scales. Requires priceScale + quantityScale <= quote
-  // scale + 8.
+  // scale + limits::kMaxPriceScale.
   void Prepare(std::uint8_t base_scale, std::uint8_t quote_scale);
 };
 

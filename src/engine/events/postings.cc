@@ -27,7 +27,7 @@ void WritePosting(const EngineState& state, EventWriter& events, const PostedCha
       .book(change.book)
       .counterBook(change.counter_book)
       .reason(change.reason)
-      .reserved8(0);
+      .reserved8(state.rules() >= kRulesOfNetworks ? 1 : 0);
   event.putNote(change.note.data(), static_cast<std::uint8_t>(change.note.size()));
   events.Commit(event);
 }

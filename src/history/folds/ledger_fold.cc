@@ -174,7 +174,12 @@ void LedgerFold::OnPosting(std::span<const std::byte> event, RowBatch& rows) {
   entry.note = posting.getNoteAsStringView();
   entry.Add({posting.reason(), posting.counterBook(), posting.asset(), posting.amount(),
              posting.balance()});
-  PutManualPayment({.id = Book(entry, rows),
+  const LedgerRowId id = Book(entry, rows);
+  // Under older rules, another node may run a release that does not list manual payments.
+  if (posting.reserved8() == 0) {
+    return;
+  }
+  PutManualPayment({.id = id,
                     .book = posting.book(),
                     .reason = posting.reason(),
                     .asset = AssetId(posting.asset()),
