@@ -171,7 +171,7 @@ class CustomerChecks {
 
   // Returns nullopt after an error.
   std::optional<std::string> UserOf(ImportFile& file, const Row& row) {
-    const std::string name = LowerCase(file.Field(row, "user"));
+    std::string name = LowerCase(file.Field(row, "user"));
     const std::string id = JoiningId(file, row);
     if (files_.users.is_unreadable()) {
       return name.empty() ? id : name;

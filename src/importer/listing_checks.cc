@@ -16,7 +16,6 @@
 #include "gateway/api/parameters.h"
 #include "importer/import_checks.h"
 #include "lockstep_sbe/RulesActivated.h"
-#include "protocol/contract_mark.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 
