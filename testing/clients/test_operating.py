@@ -41,11 +41,10 @@ def test_the_commands_print_the_documented_output(document):
     keys = str(exchange.data / "dev-keys.json")
     for arguments, printed in transcript(document):
         done = subprocess.run([LOCKSTEP, "admin", "--http", exchange.address, "--keys", keys, *arguments], capture_output=True, text=True, timeout=30)
-        lines = [line.strip() for line in (done.stdout + done.stderr).splitlines()]
-        assert len(lines) == len(printed), f"{arguments}: {lines}"
-        for line, expected in zip(lines, printed):
-            pattern = ".*".join(re.escape(without_values(part.strip())) for part in expected.split(ELLIPSIS))
-            assert re.fullmatch(pattern, without_values(line)), f"{line}\ndoes not match\n{expected}"
+        lines = [line.strip() for line in (done.stderr + done.stdout).splitlines()]
+        # An ellipsis on a line of its own stands for several lines.
+        patterns = ["(?s:.*)" if line == ELLIPSIS else ".*".join(re.escape(without_values(part.strip())) for part in line.split(ELLIPSIS)) for line in printed]
+        assert re.fullmatch("\n".join(patterns), "\n".join(map(without_values, lines))), f"{arguments}: {lines}\ndoes not match\n{printed}"
     assert exchange.stop() == 0
 
 
@@ -57,12 +56,12 @@ def test_the_metrics_page_has_what_an_exchange_serves():
     exchange = Exchange("--auth", "--fix-orders", "127.0.0.1:0")
     served = requests.get(f"http://{exchange.address}/metrics", timeout=10).text
     assert exchange.stop() == 0
-    families = re.findall(r"# HELP (\w+) (.*)\n# TYPE \w+ (\w+)\n(.*)", served)
+    families = re.findall(r"# HELP (\w+) (.*)\n# TYPE \w+ (\w+)\n([^#\n].*)?", served)
     assert len(families) == served.count("# TYPE") > 100
     rows = (ROOT / "docs/metrics.md").read_text().replace("`", "").splitlines()
     for name, meaning, kind, sample in families:
-        labels = sorted(set(re.findall(r'(\w+)="', sample)) - {"le"})
-        assert f"| {name} | {kind} | {', '.join(labels)} | {meaning} |" in rows
+        labels = ", ".join(sorted(set(re.findall(r'(\w+)="', sample)) - {"le"})) if sample else ".*"  # a family without a series shows no labels
+        assert any(re.fullmatch(rf"\| {name} \| {kind} \| {labels} \| {re.escape(meaning)} \|", row) for row in rows), name
 
 
 def test_a_fresh_server_is_set_up_with_a_market(tmp_path):
