@@ -125,8 +125,15 @@ class Walk:
         ask("PUT", "password", password=PASSWORD, newPassword=PASSWORD + "!", code=codes.pop())
         ask("POST", "authenticator/removal", password=PASSWORD + "!", code=codes.pop())
         ask("DELETE", "session")
+        try:
+            ask("POST", "password", name=login["name"], oneTimeCode="AAAA-BBBB-CCCC-DDDD", newPassword=PASSWORD)
+        except Refused as refusal:
+            assert refusal.mentions("-9118"), refusal
+        else:
+            raise AssertionError("a guessed one-time code has set a password")
         listed = {f"{method.upper()} {path}" for method, path, _ in operations(OPENAPI_AUTH)}
-        assert_all_used("Auth endpoints", listed - {"GET /auth/v1/customer"}, used)  # that one is for operators
+        for_operators = {"GET /auth/v1/customer", "POST /auth/v1/customer/reset", "GET /auth/v1/import", "POST /auth/v1/import"}
+        assert_all_used("Auth endpoints", listed - for_operators, used)
 
     def _prepare(self, method: str, path: str, **fields: Any) -> Any:
         return self.venue.ask(self.key, f"{method} {path}", **fields)
