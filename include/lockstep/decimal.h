@@ -16,11 +16,12 @@ namespace lockstep::sdk {
 
 class Decimal {
  public:
-  static constexpr int kMaxScale = 10;
+  static constexpr int kMaxScale = 8;  // of an amount or a quantity
+  static constexpr int kMaxPriceScale = 10;
 
   constexpr Decimal() = default;  // 0; in optional fields: not set
   constexpr Decimal(std::int64_t units, int scale)
-      : units_(units), scale_(scale >= 0 && scale <= kMaxScale ? scale : kInvalid) {}
+      : units_(units), scale_(scale >= 0 && scale <= kMaxPriceScale ? scale : kInvalid) {}
   // [-]digits[.digits], for example "50000.10". Implicit, so that orders are easy to write.
   Decimal(std::string_view text);
   Decimal(const char* text) : Decimal(std::string_view(text)) {}

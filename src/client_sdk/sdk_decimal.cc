@@ -15,7 +15,8 @@
 namespace lockstep::sdk {
 namespace {
 
-static_assert(Decimal::kMaxScale == limits::kMaxPriceScale);
+static_assert(Decimal::kMaxScale == limits::kMaxScale);
+static_assert(Decimal::kMaxPriceScale == limits::kMaxPriceScale);
 
 }  // namespace
 
@@ -25,14 +26,14 @@ Decimal::Decimal(std::string_view text) {
   // Zeros beyond the eighth decimal would only take range away.
   int scale = static_cast<int>(std::min<std::size_t>(decimals, kTextDecimals));
   DecimalError error = ParseDecimal(text, scale, units_);
-  while (error == DecimalError::kTooPrecise && scale < kMaxScale) {
+  while (error == DecimalError::kTooPrecise && scale < kMaxPriceScale) {
     error = ParseDecimal(text, ++scale, units_);
   }
   scale_ = error == DecimalError::kNone ? scale : kInvalid;
 }
 
 std::optional<std::int64_t> Decimal::UnitsAt(int scale) const {
-  if (!valid() || scale < 0 || scale > kMaxScale) {
+  if (!valid() || scale < 0 || scale > kMaxPriceScale) {
     return std::nullopt;
   }
   Int128 units = units_;
@@ -63,8 +64,9 @@ std::strong_ordering operator<=>(const Decimal& left, const Decimal& right) {
   if (!left.valid() || !right.valid()) {
     return left.valid() <=> right.valid();
   }
-  const Int128 left_units = left.units_ * PowerOfTen<Int128>(Decimal::kMaxScale - left.scale_);
-  const Int128 right_units = right.units_ * PowerOfTen<Int128>(Decimal::kMaxScale - right.scale_);
+  const Int128 left_units = left.units_ * PowerOfTen<Int128>(Decimal::kMaxPriceScale - left.scale_);
+  const Int128 right_units =
+      right.units_ * PowerOfTen<Int128>(Decimal::kMaxPriceScale - right.scale_);
   return left_units < right_units   ? std::strong_ordering::less
          : left_units > right_units ? std::strong_ordering::greater
                                     : std::strong_ordering::equal;
