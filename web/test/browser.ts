@@ -50,7 +50,8 @@ export async function openPage(
   const page = await context.newPage();
   page.on("pageerror", (error) => browserErrors.push(String(error.stack ?? error)));
   page.on("console", (message) => {
-    if (message.type() === "error") {
+    // When a test cuts a connection, a heartbeat may meet the closing socket. The page then reconnects.
+    if (message.type() === "error" && !message.text().startsWith("WebSocket is already in CLOSING")) {
       browserErrors.push(message.text());
     }
   });
