@@ -141,6 +141,7 @@ def test_a_migration_keeps_the_history_that_its_target_first_refuses(venue):
     assert send(venue.address("A"), venue.keys["maker"], "POST", "/api/v3/order", **ORDER | {"timeInForce": "IOC"}).ok
     before = orders("A")
     venue.back_up("B0")
+    venue.run("account disable 8")  # the Coordinator must see an entry that the restore loses
     venue.restore("B0")
     wait_until(lambda: (state := venue.ask("B", "GET", "timeline"))["timeline"] and not state["moneyWaits"])
     with ThreadPoolExecutor() as pool:
