@@ -164,7 +164,7 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
     }
     const Wide cost = QuoteOf(symbol, taker, maker.price, quantity);
     AddToTotal(symbol, taker, maker.price, quantity);
-    execution.quantity += quantity;
+    execution.quantity = Narrow(std::min<Wide>(Wide{execution.quantity} + quantity, INT64_MAX));
     execution.cost += cost;
     if (taker.HasBudget()) {
       taker.budget -= cost;

@@ -3,6 +3,8 @@
 #include <span>
 #include <utility>
 
+#include "base/limits.h"
+
 namespace lockstep {
 
 bool TransfersInstead(const OrderTable& orders, OrderSlot maker, AccountSlot account,
@@ -67,7 +69,8 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
           request.IsBudget()
               ? symbol.AffordableLots(static_cast<std::int64_t>(budget), at.price_ticks)
               : leaves;
-      if (wanted == 0) {
+      // Bids that round once may total more lots than 64 bits hold, and than any seller has.
+      if (wanted == 0 || found.lots > limits::kMaxAmount) {
         return false;
       }
       const Int128 spent = buys ? found.quote : Int128{found.lots} * symbol.base_units_per_lot;
