@@ -103,7 +103,10 @@ void ListingCommands::OnSecond() {
         Close(symbol);
         reporter_.PublishDefinition(symbol);
       }
-      SetPending(symbol, FirstOpenOrder(state_.orders, symbol) != kNoOrder);
+      // Only a replica that has just loaded a snapshot sees a symbol again, so that must change nothing.
+      if (FirstOpenOrder(state_.orders, symbol) != kNoOrder) {
+        SetPending(symbol, true);
+      }
     }
   }
   symbols.set_next_delisting_ns(next_ns);

@@ -137,13 +137,19 @@ TEST_F(MigrationTest, AFrozenSymbolAcceptsNoCancelAndNoDelisting) {
   EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
 }
 
+TEST_F(MigrationTest, OlderRulesImportADelistingAsOlderProgramsDoAndNeverOpenTheSymbol) {
+  ActivateListingChanges(a_);
+  a_.Send<sbe::DelistSymbol>([](auto& c) { c.symbol(kSymbol).delistNs(kNsPerSecond); });
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 1);
+  EXPECT_EQ(b_.Import(1, a_.Read(QueryKind::kSymbolParts).front()).reason, Reason::NONE);
+  EXPECT_NE(b_.Migrate(Step::OPEN_IMPORTED, 1, frozen).role, Role::OPEN);
+}
+
 TEST_F(MigrationTest, ADelistingThatFallsIntoAMigrationHappensOnTheTarget) {
   ActivateListingChanges(a_);
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Send<sbe::DelistSymbol>([](auto& c) { c.symbol(kSymbol).delistNs(kNsPerSecond); });
   const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 1);
-  EXPECT_EQ(b_.Import(1, a_.Read(QueryKind::kSymbolParts).front()).reason,
-            Reason::INVALID_DEFINITION);  // its rules would drop the delisting
   ActivateListingChanges(b_);
   Copy(a_, b_, 1);
   for (Cluster* const cluster : {&a_, &b_}) {

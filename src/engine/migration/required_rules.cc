@@ -57,7 +57,6 @@ std::uint32_t RequiredRules(std::span<const std::byte> part) {
     case SymbolPartKind::kAuction:
       return kRulesOfAuctions;
     case SymbolPartKind::kSymbol:
-      return RulesIf(PartAs<MigratedSymbol>(part).delist_ns != 0, kRulesOfListingChanges);
     case SymbolPartKind::kRequest:
     case SymbolPartKind::kHistory:
       break;

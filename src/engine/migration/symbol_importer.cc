@@ -129,8 +129,9 @@ bool MayBecome(const AccountTable& accounts, const Order& order, const MigratedO
 
 }  // namespace
 
-RejectReason SymbolImporter::ImportDefinition(const MigratedSymbol& part,
-                                              SymbolMigration& migration) {
+RejectReason SymbolImporter::ImportDefinition(MigratedSymbol part, SymbolMigration& migration) {
+  // Older programs ignore these bytes. The hash then differs, and the symbol does not open.
+  part.delist_ns = state_.rules() >= kRulesOfListingChanges ? part.delist_ns : 0;
   SymbolRecord record = ToRecord(part);
   record.base_asset = state_.assets.FindSame(part.base.id, part.base.scale, part.base.name);
   record.quote_asset = state_.assets.FindSame(part.quote.id, part.quote.scale, part.quote.name);
@@ -140,8 +141,7 @@ RejectReason SymbolImporter::ImportDefinition(const MigratedSymbol& part,
   if (record.base_asset == 0 || record.quote_asset == 0) {
     return RejectReason::UNKNOWN_ASSET;
   }
-  if (!IsValidSymbol(state_, record) || part.delist_ns < 0 ||
-      state_.rules() < RequiredRules(BytesOfPart(part))) {
+  if (!IsValidSymbol(state_, record) || part.delist_ns < 0) {
     return RejectReason::INVALID_DEFINITION;
   }
   SymbolSlot& slot = current_.parties.symbol;

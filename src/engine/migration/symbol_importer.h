@@ -29,7 +29,7 @@ class SymbolImporter {
 
   // Creates or overwrites the current command's symbol, with the status CLOSED. Stores the real
   // status in `migration`.
-  RejectReason ImportDefinition(const MigratedSymbol& part, SymbolMigration& migration);
+  RejectReason ImportDefinition(MigratedSymbol part, SymbolMigration& migration);
   // Imports any other part. Requires that the current command's symbol has been imported.
   RejectReason ImportPart(std::span<const std::byte> part);
 
