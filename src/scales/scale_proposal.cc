@@ -28,6 +28,7 @@ constexpr double kHeadroom = 2;
 // What customers may deposit of an asset whose supply is unknown.
 constexpr double kWantedUsd = 1e10;
 constexpr double kMinCeilingUsd = 1e7;
+constexpr double kMaxQuotePerStep = 1;
 constexpr int kWantedPriceDigits = 6;
 // Some clients read only eight decimals, so a price gets more only to keep this many digits.
 constexpr int kMinPriceDigits = 4;
@@ -83,6 +84,21 @@ int PriceScaleFor(double price, int max_scale) {
 int PriceScaleLimit(const SymbolFacts& facts, int quantity_scale) {
   return facts.is_contract ? kContractScale - quantity_scale
                            : MaxPriceScale(facts.rules, facts.quote_scale, quantity_scale);
+}
+
+// Needs no rounding if that leaves a step small enough. With a fiat quote asset it seldom does.
+int QuantityScaleFor(const SymbolFacts& facts, double price, int price_scale) {
+  int scale = std::clamp(facts.quote_scale - price_scale, 0, facts.base_scale);
+  // Without a price, only the finest step is sure to be small enough.
+  const auto is_coarse = [&] {
+    return price == 0 ? facts.quote_scale < limits::kMaxScale
+                      : price / std::pow(10, scale) > kMaxQuotePerStep;
+  };
+  while (scale < facts.base_scale && price_scale <= PriceScaleLimit(facts, scale + 1) &&
+         is_coarse()) {
+    ++scale;
+  }
+  return scale;
 }
 
 Status CheckScales(const SymbolFacts& facts, const SymbolScales& scales) {
@@ -168,11 +184,11 @@ Result<SymbolScales> ProposeSymbolScales(const SymbolFacts& facts) {
     const int max_scale = PriceScaleLimit(facts, quantity_scale.value_or(0));
     price_scale = PriceScaleFor(price, std::max(max_scale, 0));
   }
-  const SymbolScales scales{.base = facts.base_scale,
-                            .quote = facts.quote_scale,
-                            .price = *price_scale,
-                            .quantity = quantity_scale.value_or(
-                                std::clamp(facts.quote_scale - *price_scale, 0, facts.base_scale))};
+  const SymbolScales scales{
+      .base = facts.base_scale,
+      .quote = facts.quote_scale,
+      .price = *price_scale,
+      .quantity = quantity_scale.value_or(QuantityScaleFor(facts, price, *price_scale))};
   LOCKSTEP_RETURN_IF_ERROR(CheckScales(facts, scales));
   if (price != 0) {
     LOCKSTEP_RETURN_IF_ERROR(CheckPrice(facts, price, CeilingsOf(scales, facts.is_contract)));

@@ -73,7 +73,9 @@ TEST(ScaleProposalTest, ASymbolTakesTheDecimalsOfItsTickAndStep) {
 
 TEST(ScaleProposalTest, APriceAloneGivesScalesThatRoundAsLittleAsPossible) {
   EXPECT_EQ(OfSymbol({.price = "60000"}), "1 7");
-  EXPECT_EQ(OfSymbol({.price = "1600000000"}, 8, 2), "0 2");
+  EXPECT_EQ(OfSymbol({.price = "1600000000"}, 8, 2), "0 8");
+  EXPECT_EQ(OfSymbol({.tick_size = "0.01", .price = "60000"}, 8, 2), "2 5");
+  EXPECT_EQ(OfSymbol({.tick_size = "0.01"}, 8, 2), "2 8");
   EXPECT_EQ(OfSymbol({.price = "0.25"}), "6 2");
   EXPECT_EQ(OfSymbol({.price = "0.000012"}, 3), "8 0");
   EXPECT_EQ(OfSymbol({.price = "0.0000004"}, 2), "10 0");
