@@ -60,7 +60,8 @@ AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& read
   AdminAction action;
   std::vector<std::string> names;
   for (const SymbolInfo* symbol : parsed.symbols) {
-    if (reader.Has("from") && symbol->IsDelistedAt(request.received_ns)) {
+    // While all markets are halted, a symbol is not closed at its delisting time.
+    if (reader.Has("from") && symbol->delist_ns != 0 && symbol->delist_ns <= request.received_ns) {
       continue;
     }
     // A retry with `from` selects fewer symbols, so a step is numbered by its symbol.

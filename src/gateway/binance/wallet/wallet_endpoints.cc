@@ -206,7 +206,7 @@ void WalletEndpoints::AssetDetail(const ApiCall& call, ParameterReader& reader) 
   }
   call.SendObject([&](JsonWriter& json) {
     for (const auto& [id, asset] : state_.reference.assets()) {
-      if (name && *name != asset.name) {
+      if (name && state_.reference.FindAsset(*name) != &asset) {
         continue;
       }
       json.BeginObject(asset.name);
