@@ -82,6 +82,9 @@ std::string ToJson(const User& user) {
     FieldIfSet(json, "codeEnd", user.password_code.expires_ms);
     FieldIfSet(json, "codeTimeline", user.password_code.timeline);
     FieldIfSet(json, "resets", user.reset_requests);
+    FieldIfSet(json, "passwordResetter", user.password_resetter);
+    FieldIfSet(json, "totpResetter", user.totp_resetter);
+    FieldIfSet(json, "usedCode", user.has_used_code);
   });
 }
 
@@ -130,6 +133,9 @@ User UserFromJson(std::string_view text) {
     fields.Take("codeEnd", user.password_code.expires_ms);
     fields.Take("codeTimeline", user.password_code.timeline);
     fields.Take("resets", user.reset_requests);
+    fields.Take("passwordResetter", user.password_resetter);
+    fields.Take("totpResetter", user.totp_resetter);
+    fields.Take("usedCode", user.has_used_code);
   });
 }
 

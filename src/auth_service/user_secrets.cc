@@ -168,6 +168,7 @@ AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, st
     }
     AnnounceNewCredentials(transaction, user, user.is_new ? 0 : kDefaultHoldMs);
     SetPassword(user, hash);
+    user.has_used_code = true;
     WriteUserRecord(transaction, user);
     LogDone(transaction, caller, "REDEEM_CODE", user_name);
     return user_name;
@@ -263,6 +264,9 @@ AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const s
                       SetPassword(user, hash);
                       EndSessions(transaction, user, [](const UserSession&) { return true; });
                       AnnounceNewCredentials(transaction, user, hold_ms);
+                      user.has_used_code = false;
+                      user.password_resetter.clear();
+                      user.totp_resetter.clear();
                       if (without_totp) {
                         user.totp_secret.clear();
                         user.recovery_hashes.clear();

@@ -150,6 +150,13 @@ AuthResult<User> UserService::SetRoles(const Caller& caller, const std::string& 
       return Refuse(AuthErrorKind::kNotFound, "user");
     }
     User user = UserFromJson(*text);
+    if (roles != 0 && user.has_used_code) {
+      return LogRefused(
+          transaction, caller, "SET_ROLES", name,
+          MakeAuthError(AuthErrorKind::kNotAllowed,
+                        "The password was set with a one-time code, which an operator has seen. "
+                        "First set a new one with `lockstep auth user password`."));
+    }
     if (const auto good = AssignRoles(user, roles); !good) {
       return LogRefused(transaction, caller, "SET_ROLES", name, good.error());
     }

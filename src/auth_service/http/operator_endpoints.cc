@@ -216,10 +216,18 @@ Response ResetCustomerLogin(AuthService& service, const AuthRequest& request) {
     if (const auto wait_s = service.users().CountReset(call.caller.operator_account)) {
       return std::unexpected(TooManyAttempts(*wait_s));
     }
+    auto operator_name = FindOwner(service.vault(), call.caller.operator_account);
+    if (!operator_name && operator_name.error().kind != AuthErrorKind::kNotFound) {
+      return std::unexpected(operator_name.error());
+    }
+    if (!operator_name) {  // a key of the exchange itself
+      operator_name = "account " + std::to_string(call.caller.operator_account);
+    }
     const CustomerReset reset{
         .user = user->name,
         .credential = what == "PASSWORD" ? Credential::kPassword : Credential::kAuthenticator,
-        .request_id = call.request_id};
+        .request_id = call.request_id,
+        .operator_name = *operator_name};
     return Written(ResetCustomer(service.vault(), call.caller, reset), [&](const auto& outcome) {
       return JsonObject([&](JsonWriter& json) {
         json.Field("act", "RESET_" + std::string(what));

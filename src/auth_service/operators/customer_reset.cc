@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <utility>
+#include <vector>
 
 #include "auth_service/credentials/password_code.h"
 #include "auth_service/user_changes.h"
@@ -30,7 +32,22 @@ std::optional<AuthError> CheckReset(Vault::Transaction& transaction, const User&
   if (reset.credential == CustomerReset::Credential::kAuthenticator && user.totp_secret.empty()) {
     return MakeAuthError(AuthErrorKind::kConflict, "The user has no authenticator.");
   }
+  const bool is_password = reset.credential == CustomerReset::Credential::kPassword;
+  const std::string& other = is_password ? user.totp_resetter : user.password_resetter;
+  if (!other.empty() && other == reset.operator_name) {
+    return MakeAuthError(
+        AuthErrorKind::kNotAllowed,
+        "You have reset this user's other credential. Another operator must reset this one.");
+  }
   return std::nullopt;
+}
+
+void RevokeKeysOf(Vault::Transaction& transaction, User& user) {
+  for (const std::string& api_key : std::vector(user.keys)) {
+    if (auto key = ReadKeyRecord(transaction, api_key)) {
+      RevokeKey(transaction, &user, std::move(*key));
+    }
+  }
 }
 
 }  // namespace
@@ -55,7 +72,10 @@ AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
       user->password_code = {.hash = HashOfPasswordCode(user->name, outcome.code),
                              .expires_ms = outcome.code_expires_ms,
                              .timeline = transaction.Timeline()};
+      user->password_resetter = reset.operator_name;
+      RevokeKeysOf(transaction, *user);
     } else {
+      user->totp_resetter = reset.operator_name;
       user->totp_secret.clear();
       user->recovery_hashes.clear();
     }

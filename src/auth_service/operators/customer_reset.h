@@ -1,6 +1,7 @@
 // Support's reset of a customer's password or authenticator.
 //
-// Either ends the customer's sessions and suspends withdrawals for a day. API keys keep working.
+// Either ends the customer's sessions and suspends withdrawals for a day. A password reset also
+// revokes the API keys, which a thief may have made. No operator can reset both credentials.
 // A user with a role or a price feed's key cannot be reset here, not even by an ADMIN, who could
 // otherwise become the second operator.
 // Threads: any.
@@ -22,6 +23,7 @@ struct CustomerReset {
   Credential credential = Credential::kPassword;
   // Of a signed request, whose bytes must not get a second code; empty: none.
   std::string request_id = {};
+  std::string operator_name = {};  // the same for all accounts and keys of one operator
 };
 
 struct ResetOutcome {

@@ -88,6 +88,22 @@ TEST_F(UserImportTest, AResetHoldsWithdrawalsFromTheUseOfItsCode) {
   EXPECT_EQ(users().Find("ann")->held_until_ms, clock_.WallNs() / kNsPerMs + kDayMs);
 }
 
+TEST_F(UserImportTest, APasswordResetRevokesTheKeys) {
+  caller_.is_trusted = true;
+  Register("ann");
+  ASSERT_TRUE(keys().Create(caller_, "ann", {.permissions = kPermissionTrade}, "", ""));
+  ASSERT_TRUE(ResetCustomer(service_->vault(), caller_, {.user = "ann"}));
+  EXPECT_TRUE(users().Find("ann")->keys.empty());
+}
+
+TEST_F(UserImportTest, APasswordFromACodeGetsNoRole) {
+  Import({"ann"});
+  ASSERT_EQ(Redeem("ann"), 0);
+  EXPECT_EQ(Code(users().SetRoles(caller_, "ann", kPermissionFinance)), -9108);
+  ASSERT_TRUE(users().ResetPassword(caller_, "ann", kPassword, true, 0));
+  EXPECT_TRUE(users().SetRoles(caller_, "ann", kPermissionFinance));
+}
+
 TEST_F(UserImportTest, NoCodeOpensAUserWithARoleOrAPriceFeed) {
   caller_.is_trusted = true;
   Import({"ann", "feeder"});

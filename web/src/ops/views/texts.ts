@@ -109,8 +109,8 @@ export const tView = defineTexts({
   ],
   "reset-password": ["Reset password", "重置密码"],
   "reset-password-effect": [
-    "The password stops working, all sessions end, and withdrawals are suspended for 24 hours.",
-    "原密码将失效，所有会话将结束，提现暂停 24 小时。",
+    "The password and all API keys stop working, all sessions end, and withdrawals are suspended for 24 hours.",
+    "原密码和所有 API 密钥将失效，所有会话将结束，提现暂停 24 小时。",
   ],
   "reset-authenticator": ["Reset authenticator", "重置验证器"],
   "reset-authenticator-effect": [
