@@ -22,6 +22,8 @@ SPARE_ADDRESSES = 20
 ITEMS_PER_ROUND = 200  # so that a backlog of deposits does not starve withdrawals
 PARALLEL_REQUESTS = 16
 RETRY_FAILED_ITEM_S = 10
+REPORT_LIFE_S = 120  # by then, a signed report has expired
+UNKNOWN_DEPOSIT, OTHER_CONTENT = -9017, -9019
 
 Item = dict[str, Any]
 
@@ -33,6 +35,7 @@ class Connector:
         self.api.point = wallet.last_point()  # an exchange that has lost this point suspends its withdrawals
         self.workers = ThreadPoolExecutor(PARALLEL_REQUESTS)
         self.postponed: dict[object, float] = {}  # when to retry each failed item, by id
+        self.unknown_since: dict[str, float] = {}  # of lost deposits that the exchange does not know, by id
 
     def call(self, method: str, name: str, **parameters: object) -> Any:
         return self.api.call(method, f"/admin/v1/custody/{name}", **parameters)
@@ -66,13 +69,31 @@ class Connector:
         logging.info("deposit %s %s: %s %s", deposit["id"], "held" if credit["state"] == "HELD" else "credited", deposit["amount"], deposit["asset"])
 
     def reverse_deposit(self, deposit: Item) -> None:
-        reversal = self.call("POST", "deposit/reverse", externalId=deposit["id"], network=self.wallet.network, address=deposit["address"],
-                             asset=deposit["asset"], amount=deposit["amount"])
+        request = {"externalId": deposit["id"], "network": self.wallet.network, "asset": deposit["asset"], "amount": deposit["amount"]}
+        try:
+            reversal = self.call("POST", "deposit/reverse", **request, address=deposit["address"])
+        except Rejected as refusal:
+            if refusal.code == UNKNOWN_DEPOSIT and deposit["is_unreported"]:
+                return self.await_late_report(deposit["id"])
+            if refusal.code != OTHER_CONTENT or not deposit["account"]:
+                raise
+            # The exchange has lost the address, and a reconciliation has credited the account.
+            reversal = self.call("POST", "deposit/reverse", **request, accountId=deposit["account"])
         self.wallet.note_payment(deposit["id"], reversal.get("accountId"), self.api.point)
         self.wallet.mark_reversed(deposit["id"])
         is_short = Decimal(reversal.get("shortfall", 0)) > 0
         logging.log(logging.ERROR if is_short else logging.WARNING, "deposit %s reversed: %s %s%s", deposit["id"], deposit["amount"], deposit["asset"],
                     f", and the account still owes {reversal['shortfall']}" if is_short else "")
+
+    def await_late_report(self, deposit: str) -> None:
+        """A deposit that was lost before its report needs no reversal, unless an earlier report is still on its way."""
+        now = time.monotonic()
+        if now - self.unknown_since.setdefault(deposit, now) < REPORT_LIFE_S:
+            self.postponed[deposit] = now + RETRY_FAILED_ITEM_S
+        else:
+            self.wallet.mark_reversed(deposit)
+            del self.unknown_since[deposit]
+            logging.warning("deposit %s was lost before it was credited", deposit)
 
     def withdrawals(self, state: str) -> Iterator[Item]:
         """Yields the withdrawals on this network, except those that another wallet has claimed."""

@@ -64,21 +64,22 @@ class PlayChain:
         """Returns only deposits that look final, because a customer can spend one at once."""
         with self._lock:
             return [dict(row) for row in self._sql("SELECT id, address, asset, amount, seconds "
-                                                   "FROM unreported CROSS JOIN transfers USING (id) LEFT JOIN arrivals USING (id)")]
+                                                   "FROM unreported CROSS JOIN transfers USING (id) LEFT JOIN arrivals USING (id) WHERE id NOT IN (SELECT id FROM losses)")]
 
     def mark_reported(self, deposit: str) -> None:
         with self._transaction():
             self._sql("DELETE FROM unreported WHERE id = ?", [deposit])
 
     def lost_deposits(self) -> list[dict[str, str]]:
-        """Returns a lost deposit only once it is marked as reported, because a report on its way could arrive after the reversal."""
+        """`is_unreported` means that no report was answered. `account` is known once one was."""
         with self._lock:
-            return [dict(row) for row in self._sql("SELECT id, address, asset, amount FROM losses CROSS JOIN transfers USING (id) "
-                                                   "WHERE NOT is_reversed AND id NOT IN unreported")]
+            return [dict(row) for row in self._sql("SELECT id, address, asset, amount, account, id IN unreported AS is_unreported "
+                                                   "FROM losses CROSS JOIN transfers USING (id) LEFT JOIN notes ON payment = id WHERE NOT is_reversed")]
 
     def mark_reversed(self, deposit: str) -> None:
         with self._transaction():
             self._sql("UPDATE losses SET is_reversed = 1 WHERE id = ?", [deposit])
+            self._sql("DELETE FROM unreported WHERE id = ?", [deposit])
 
     def note_payment(self, payment: str, account: int | None, point: str | None) -> None:
         """Stores what the exchange could forget: a payment's account, and a point of the log that includes the payment."""
