@@ -263,6 +263,13 @@ groups:
           summary: "A withdrawal on {{ $labels.instance }} has been claimed for more than an hour."
           runbook: "Check the connector and its wallet. Release the withdrawal only if it can never be paid."
           docs: docs/custody.md#rules-for-a-connector
+      - alert: LockstepDepositShortfall
+        expr: lockstep_deposit_shortfalls > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Customers on {{ $labels.instance }} have spent deposits that their network has lost, and still owe them."
+          runbook: "lockstep admin custody deposits names them. They were frozen: collect their other funds or bear the loss, then unfreeze them."
+          docs: docs/custody.md#a-reorganisation
       - alert: LockstepBackupStale
         expr: lockstep_backup_age_seconds > 300
         for: 5m

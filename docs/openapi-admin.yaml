@@ -1383,6 +1383,7 @@ paths:
     get:
       summary: Held deposits, dust and shortfalls
       parameters:
+        - {name: onlyShortfalls, in: query, description: 'Leaves the other lists empty', schema: {type: boolean}}
         - name: from
           in: query
           description: 'The previous page''s `next`'
@@ -1931,6 +1932,27 @@ paths:
       summary: Give accounts their deposit addresses. If the engine rejects a row, the others stay
       parameters:
         - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,network,address,tag`, separated by semicolons', schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/cutoffs:
+    post:
+      summary: Refuse these accounts' deposits up to a time, because their imported balances include them
+      parameters:
+        - {name: rows, in: query, required: true, description: 'Up to 500 account ids, separated by semicolons', schema: {type: string}}
+        - {name: arrivalSeconds, in: query, required: true, description: 'Unix time, at most a day ahead; replaces an earlier cutoff', schema: {type: integer, format: int64}}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
@@ -2687,11 +2709,16 @@ components:
     DepositShortfall:
       type: object
       additionalProperties: false
-      required: [accountId, asset, amount]
+      required: [accountId, asset, amount, frozen, otherAccounts]
       properties:
         accountId: {type: integer, format: int64}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/Decimal'}
+        frozen: {type: boolean, description: 'Whether the account is disabled on this cluster'}
+        otherAccounts:
+          type: array
+          description: 'Of the same customer'
+          items: {type: object, additionalProperties: false, required: [accountId], properties: {accountId: {type: integer, format: int64}}}
     HeldDeposit:
       type: object
       additionalProperties: false

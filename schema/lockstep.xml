@@ -523,6 +523,7 @@
       <validValue name="ADDRESS_ROOM">7</validValue>
       <validValue name="ASSET_ROOM">8</validValue>
       <validValue name="SYMBOL_ROOM">9</validValue>
+      <validValue name="CUTOFF" description="The amount is the account's deposit cutoff">10</validValue>
     </enum>
     <enum name="TimelineRowKind" encodingType="uint8" description="What a TimelineRow describes: see TimelineFact in src/protocol/timeline/timeline.h">
       <validValue name="NONE">0</validValue>
@@ -1623,7 +1624,9 @@
     <field name="dustUnits" id="6" type="int64" description="0, or below 0 after a reversal"/>
     <field name="dust" id="7" type="int64" description="In 10^-18 of the asset's smallest unit; adds to dustUnits"/>
     <field name="asset" id="8" type="uint32"/>
-    <field name="reserved" id="9" type="uint32"/>
+    <field name="isFrozen" id="9" type="uint8" description="1: the account has a shortfall, and is disabled"/>
+    <field name="reserved8" id="10" type="uint8"/>
+    <field name="reserved16" id="11" type="uint16"/>
   </sbe:message>
   <sbe:message name="AddressReport" id="121" description="A deposit address, or an address on the account's allowlist">
     <field name="header" id="1" type="EventHeader"/>
@@ -1713,7 +1716,13 @@
     <field name="reserved" id="7" type="uint32"/>
     <field name="name" id="8" type="Name16" description="Of the import"/>
   </sbe:message>
-  <sbe:message name="OpeningReport" id="67" description="The last event of ApproveOpening and CreditOpening, and a row of an OPENING query">
+  <sbe:message name="SetDepositCutoff" id="68" description="Since rules 9. The account's deposits up to this time belong to another system, and are never credited here">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64"/>
+    <field name="arrivalSeconds" id="3" type="uint32" description="Unix time; replaces an earlier cutoff"/>
+    <field name="reserved" id="4" type="uint32"/>
+  </sbe:message>
+  <sbe:message name="OpeningReport" id="67" description="The last event of each command of an import, and a row of an OPENING query">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="targetAccount" id="3" type="uint64"/>

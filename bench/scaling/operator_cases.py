@@ -95,6 +95,7 @@ def opening(run: CaseRunner) -> None:
     rows = f"{account},USDT,1"
     run.call("POST /admin/v1/import/approval", plan=leaf("old", rows))
     run.call("POST /admin/v1/import/balances", name="old", rows=rows)
+    run.call("POST /admin/v1/import/cutoffs", rows=account, arrivalSeconds=1)
     run.call("POST /admin/v1/import/addresses", rows=f"{account},OLD,old{account},")
     run.call("GET /admin/v1/import", what="BALANCES", name="old")
 

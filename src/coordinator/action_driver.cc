@@ -49,6 +49,18 @@ QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
           .nonce = NewNonce()};
 }
 
+// An operator unfreezes a customer's accounts one by one, which must not be undone halfway. So only
+// a new freeze of the first account overrides earlier decisions on the others, and it is stored last.
+Status QueueFreezes(ActionQueue& queue, const FrozenCustomer& customer, std::uint64_t mark,
+                    std::int64_t now_ms) {
+  const QueuedAction freeze = FreezeOf(customer.account, now_ms);
+  LOCKSTEP_ASSIGN_OR_RETURN(const bool is_new, queue.LacksFreeze(freeze, mark));
+  for (const std::uint64_t other : customer.other_accounts) {
+    LOCKSTEP_RETURN_IF_ERROR(queue.RecoverFreeze(FreezeOf(other, now_ms), is_new ? mark : 0));
+  }
+  return queue.RecoverFreeze(freeze, mark);
+}
+
 }  // namespace
 
 ActionDriver::ActionDriver(IoThread& loop, const Clock& clock, RecordStore& store,
@@ -117,8 +129,10 @@ void ActionDriver::OnDue(const std::vector<ActionQueue::Due>& list) {
   });
   std::int64_t oldest_ms = INT64_MAX;
   timelines_.clear();
+  marks_.clear();
   for (const ActionQueue::Due& due : list) {
     timelines_[due.cluster] = due.expected.timeline;
+    marks_[due.cluster] = due.expected.mark;
     oldest_ms = due.action ? std::min(oldest_ms, due.action->time_ms) : oldest_ms;
     // The witness's facts may be older than the queue, so they are only a reason to ask.
     const auto seen = witness_.latest().find(due.cluster);
@@ -230,6 +244,20 @@ void ActionDriver::RecoverFreezes(const ActionQueue::Due& due, const ActionQueue
   };
   calls_.Call(due.cluster, HttpMethod::kGet, kAccountListPath,
               RestParameters().Add("disabled", "true").Add("from", from), on_page);
+}
+
+void ActionDriver::SpreadFreezes(std::vector<FrozenCustomer> customers, std::uint64_t mark,
+                                 const std::function<void(bool)>& done) {
+  WithQueue<bool>(
+      [this, customers = std::move(customers), mark, now_ms = clock_.WallNs() / kNsPerMs] {
+        return std::ranges::all_of(customers, [&](const FrozenCustomer& customer) {
+          return QueueFreezes(queue_, customer, mark, now_ms).ok();
+        });
+      },
+      [this, done](const Result<bool>& is_stored) {
+        Poll();
+        done(is_stored.value_or(false));
+      });
 }
 
 void ActionDriver::Store(const std::string& cluster, const std::function<Status()>& change) {

@@ -35,6 +35,11 @@
 
 namespace lockstep {
 
+struct FrozenCustomer {
+  std::uint64_t account = 0;  // the one that the cluster shows as frozen
+  std::vector<std::uint64_t> other_accounts;
+};
+
 class ActionDriver {
  public:
   using OnAction = std::function<void(const Result<QueuedAction>&)>;
@@ -49,7 +54,13 @@ class ActionDriver {
   // seconds. The text of an error says whether the action may have been queued.
   void Submit(const QueuedAction& action, const OnAction& done);
   void List(bool only_pending, const OnList& done);
+  // Queues the freezes that a cluster at `mark` has made by itself, except where an operator has
+  // decided since. Calls `done` with whether the store has taken them all.
+  void SpreadFreezes(std::vector<FrozenCustomer> customers, std::uint64_t mark,
+                     const std::function<void(bool)>& done);
 
+  // By cluster: the mark of an action that it has executed, usually its last.
+  [[nodiscard]] const std::map<std::string, std::uint64_t>& marks() const { return marks_; }
   // By cluster: the timeline whose lost actions have been queued again.
   [[nodiscard]] const std::map<std::string, std::uint64_t>& timelines() const { return timelines_; }
   // How long the oldest pending action has been queued; 0: there is none.
@@ -88,6 +99,7 @@ class ActionDriver {
   std::set<std::string> busy_;  // clusters with a delivery in flight, or pausing after a failure
   std::map<std::string, std::string> failures_;  // by cluster: the response to a failed delivery
   std::map<std::string, std::uint64_t> timelines_;
+  std::map<std::string, std::uint64_t> marks_;
   std::atomic<std::int64_t> oldest_pending_ms_ = INT64_MAX;
   WorkQueue worker_;
 };

@@ -357,19 +357,23 @@ Result<bool> ActionQueue::Knows(std::uint64_t mark) {
   return false;
 }
 
+Result<bool> ActionQueue::LacksFreeze(const QueuedAction& freeze, std::uint64_t mark) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store_, StatusRecordName(freeze)));
+  const std::string_view text = RecordText(record);
+  if (text.empty()) {
+    return true;
+  }
+  std::uint64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadAction(store_, number));
+  return !latest.IsFreeze() && std::cmp_less_equal(latest.time_ms, mark);
+}
+
 Status ActionQueue::RecoverFreeze(QueuedAction freeze, std::uint64_t mark) {
   freeze.time_ms = std::max(freeze.time_ms, static_cast<std::int64_t>(mark + 1));
   return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store_, StatusRecordName(freeze)));
-    if (const std::string_view text = RecordText(record); !text.empty()) {
-      std::uint64_t number = 0;
-      std::from_chars(text.data(), text.data() + text.size(), number);
-      LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadAction(store_, number));
-      if (latest.IsFreeze() || std::cmp_greater(latest.time_ms, mark)) {
-        return Status::Ok();
-      }
-    }
-    return AddAction(store_, head, writes, freeze);
+    LOCKSTEP_ASSIGN_OR_RETURN(const bool is_lacking, LacksFreeze(freeze, mark));
+    return is_lacking ? AddAction(store_, head, writes, freeze) : Status::Ok();
   });
 }
 

@@ -68,7 +68,9 @@ class ActionQueue {
   [[nodiscard]] Status Align(const Due& due, const Progress& found);
   // Whether the queue has the action with this mark. If not, the store has gone back.
   [[nodiscard]] Result<bool> Knows(std::uint64_t mark);
-  // Appends a freeze that a cluster at `mark` has, unless the queue has it or a later decision.
+  // Whether the queue has neither this freeze of a cluster at `mark`, nor a later decision.
+  [[nodiscard]] Result<bool> LacksFreeze(const QueuedAction& freeze, std::uint64_t mark);
+  // Appends the freeze if the queue lacks it.
   [[nodiscard]] Status RecoverFreeze(QueuedAction freeze, std::uint64_t mark);
 
   // The results of Find and List have a pending outcome for each cluster that awaits the action.

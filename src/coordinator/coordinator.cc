@@ -12,6 +12,7 @@
 #include "coordinator/admin_router.h"
 #include "coordinator/cluster_removal.h"
 #include "coordinator/cluster_witness.h"
+#include "coordinator/debtor_watch.h"
 #include "coordinator/map/cluster_records.h"
 #include "coordinator/map/map_changes.h"
 #include "coordinator/map/map_keeper.h"
@@ -98,6 +99,7 @@ class Coordinator::Impl final : public HttpHandler {
                   .loop = deps.loop,
                   .endpoint = kEndpoint}),
         action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_, witness_),
+        debtors_(deps.loop, operator_calls_, action_driver_),
         router_({.clock = deps.clock,
                  .keys = deps.keys,
                  .keeper = keeper_,
@@ -214,6 +216,7 @@ class Coordinator::Impl final : public HttpHandler {
     transfers_.Follow(keeper_.map());
     migrations_.Follow(keeper_.map());
     action_driver_.Follow(keeper_.map());
+    debtors_.Follow(keeper_.map());
   }
 
   void OnReports() {
@@ -433,6 +436,7 @@ class Coordinator::Impl final : public HttpHandler {
   MigrationDriver migrations_;
   AuditedActions actions_;
   ActionDriver action_driver_;
+  DebtorWatch debtors_;
   AdminRouter router_;
   AuditLog& audit_;
   IoThread& loop_;

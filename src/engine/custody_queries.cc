@@ -47,8 +47,10 @@ std::uint32_t WriteWithdrawing(EngineParts& parts, std::uint64_t account) {
   return rows;
 }
 
-QuerySummary WriteUncredited(EventWriter& events, const CustodyTables& custody, std::uint64_t skip,
+QuerySummary WriteUncredited(EngineParts& parts, bool only_shortfalls, std::uint64_t skip,
                              std::uint32_t max_rows) {
+  const CustodyTables& custody = *parts.state.custody;
+  EventWriter& events = parts.events;
   QuerySummary summary;
   const auto write_part = [&](auto rows, const auto& write) {
     std::uint64_t at = std::min<std::uint64_t>(skip, rows.size());
@@ -58,15 +60,21 @@ QuerySummary WriteUncredited(EventWriter& events, const CustodyTables& custody, 
     }
     summary.more = summary.more || at < rows.size();
   };
-  write_part(custody.uncredited.rows(), [&](const TableKey& key, const CustodyBalance& totals) {
-    WriteCustodyBalance(events, 0, static_cast<std::uint32_t>(key[0]), totals);
-  });
+  if (!only_shortfalls) {
+    write_part(custody.uncredited.rows(), [&](const TableKey& key, const CustodyBalance& totals) {
+      WriteCustodyBalance(events, 0, static_cast<std::uint32_t>(key[0]), totals);
+    });
+  }
   write_part(custody.shortfalls.rows(), [&](const TableKey& key, std::int64_t owed) {
-    WriteCustodyBalance(events, key[0], static_cast<std::uint32_t>(key[1]), {.shortfall = owed});
+    const AccountTable& accounts = parts.state.accounts;
+    WriteCustodyBalance(events, key[0], static_cast<std::uint32_t>(key[1]), {.shortfall = owed},
+                        !accounts[accounts.Find(key[0])].IsActive());
   });
-  write_part(custody.held_deposits.rows(), [&](const TableKey& /*key*/, const Payment& deposit) {
-    WritePaymentReport(events, deposit, true);
-  });
+  if (!only_shortfalls) {
+    write_part(custody.held_deposits.rows(), [&](const TableKey& /*key*/, const Payment& deposit) {
+      WritePaymentReport(events, deposit, true);
+    });
+  }
   return summary;
 }
 
@@ -87,8 +95,8 @@ QuerySummary QueryCustody(EngineParts& parts, QueryKind kind, std::uint64_t acco
   if (kind == QueryKind::kWithdrawing) {
     return {.rows = WriteWithdrawing(parts, account)};
   }
-  if (kind == QueryKind::kUncredited) {
-    return WriteUncredited(parts.events, custody, skip, max_rows);
+  if (kind == QueryKind::kUncredited || kind == QueryKind::kShortfalls) {
+    return WriteUncredited(parts, kind == QueryKind::kShortfalls, skip, max_rows);
   }
   QuerySummary summary;
   if (kind == QueryKind::kCustodyTerms) {

@@ -505,6 +505,8 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
       return OpeningCommands(parts_.state, parts_.current, parts_.events).Approve(command);
     case sbe::CreditOpening::sbeTemplateId():
       return OpeningCommands(parts_.state, parts_.current, parts_.events).Credit(command);
+    case sbe::SetDepositCutoff::sbeTemplateId():
+      return OpeningCommands(parts_.state, parts_.current, parts_.events).SetCutoff(command);
     default:
       return FamilyOf(template_id) == CommandFamily::kContract ? contracts_.Execute(command)
                                                                : RejectReason::UNKNOWN_COMMAND;

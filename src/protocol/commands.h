@@ -53,6 +53,7 @@
 #include "lockstep_sbe/SetAccountTerms.h"
 #include "lockstep_sbe/SetContract.h"
 #include "lockstep_sbe/SetCustodyTerms.h"
+#include "lockstep_sbe/SetDepositCutoff.h"
 #include "lockstep_sbe/SetFeeTier.h"
 #include "lockstep_sbe/SetNetworkRules.h"
 #include "lockstep_sbe/SetPoolSizes.h"
@@ -262,6 +263,9 @@ inline constexpr std::array kRows = {
     CommandRow(ShapeOf<sbe::CreditOpening>(0), kRulesOfOpeningBalances, kCustody,
                {0, kPermissionAdmin}, kNoMessage, kNoField,
                sbe::CreditOpening::targetAccountEncodingOffset(), kPasses),
+    CommandRow(ShapeOf<sbe::SetDepositCutoff>(0), kRulesOfOpeningBalances, kCustody,
+               {0, kPermissionAdmin}, kNoMessage, kNoField,
+               sbe::SetDepositCutoff::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::SessionStep>(2), kRulesOfSessions, kSession,
                {kPermissionRead | kPermissionTrade, 0}, kNoMessage, kNoField, kNoField,
                kAsItsPayload),

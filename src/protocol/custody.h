@@ -269,9 +269,11 @@ CustodyBalance TakeCustodyBalance(const Codec& codec) {
 }
 
 template <class Codec>
-void PutCustodyBalance(Codec& codec, std::uint32_t asset_id, const CustodyBalance& balance) {
+void PutCustodyBalance(Codec& codec, std::uint32_t asset_id, const CustodyBalance& balance,
+                       bool is_frozen) {
   codec.withdrawing(balance.withdrawing).held(balance.held).shortfall(balance.shortfall);
-  codec.dustUnits(balance.dust_units).dust(balance.dust).asset(asset_id).reserved(0);
+  codec.dustUnits(balance.dust_units).dust(balance.dust).asset(asset_id);
+  codec.isFrozen(is_frozen ? 1 : 0).reserved8(0).reserved16(0);
 }
 
 inline Payment DecodePayment(std::span<const std::byte> event) {

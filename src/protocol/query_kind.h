@@ -30,8 +30,9 @@ enum class QueryKind : std::uint8_t {
   kWithdrawing = 21,  // of the account in orderId
   // What an import needs to know. afterOrderId counts the rows to skip.
   kOpeningRoom = 22,
-  kOpeningBalances = 23,  // of the import whose name is in origClientOrderId
+  kOpeningBalances = 23,  // of the import named in origClientOrderId; empty: of all
   kDepositAddresses = 24,
+  kShortfalls = 25,  // as kUncredited, with only the shortfalls
 };
 
 }  // namespace lockstep

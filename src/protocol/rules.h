@@ -112,7 +112,7 @@ inline constexpr std::uint32_t kRulesOfFineTicks = 9;
 inline constexpr std::uint32_t kRulesOfNetworks = 9;
 // A spot symbol can be delisted, and an asset can be renamed.
 inline constexpr std::uint32_t kRulesOfListingChanges = 9;
-// ApproveOpening and CreditOpening.
+// ApproveOpening, CreditOpening and SetDepositCutoff.
 inline constexpr std::uint32_t kRulesOfOpeningBalances = 9;
 
 }  // namespace lockstep

@@ -41,7 +41,7 @@ VALUES = {
     "newName": "USDT", "delistTime": "NEVER"}
 SPECIAL = {"asset/transfer": {"type": "ISOLATEDMARGIN_ISOLATEDMARGIN"}, "futures/transfer": {"type": 1}, "positionMargin": {"type": 1},
            "asset": {"asset": "NEW", "scale": 2},
-           "customer/reset": {"accountId": 1}, "import/addresses": {"rows": "1,PLAY,old,"},
+           "customer/reset": {"accountId": 1}, "import/addresses": {"rows": "1,PLAY,old,"}, "import/cutoffs": {"rows": "999", "arrivalSeconds": 1},
            "symbol/status": {"status": "CANCEL_ONLY"}, "symbol/filters": {"minQty": "0.001"}, "symbol/fees": {"takerFee": "0.002"}, "contract": {"symbol": "BTCUSDT.P"},
            "symbol": {"symbol": "ETHBTC", "priceScale": 2, "quantityScale": 2}, "placement": {"symbol": "ETHBTC"}, "feedPrice": {"price": 60_000}}
 

@@ -200,6 +200,38 @@ def test_money_is_managed_through_the_coordinator(venue):
     assert page.headers["Content-Type"].startswith("text/csv") and page.headers["X-Lockstep-Next"]
 
 
+def test_a_shortfall_freezes_the_customer_on_all_clusters_even_if_no_coordinator_saw_the_reversal(venue):
+    erin = Customer(venue, "erin")
+    lost = f"USDT PLAY 5000 --id lost --account {erin.sub}"
+    venue.run("custody terms USDT PLAY")
+    venue.run(f"custody deposit {lost}", "CUSTODY")
+    venue.run(f"withdraw {erin.sub} USDT 5400 --source 6 --number 1 --cluster B")
+    assert erin.order_everywhere() == {200}
+    venue.kill("coordinator")
+    assert "shortfall=4400" in admin(venue.address("B"), venue.staff["CUSTODY"], f"custody reverse {lost}").stdout
+    assert {venue.account("B", number)["status"] for number in erin.keys} == {"DISABLED"}
+    venue.start_coordinator()
+    wait_until(lambda: erin.everywhere("status") == {"DISABLED"})
+    assert erin.order_everywhere() == {400}
+    assert {float(row["locked"]) for wallet in erin.wallets for row in venue.account(*wallet)["balances"]} == {0}
+
+    # As docs/custody.md collects the customer's other funds.
+    venue.run(f"withdraw {erin.main} USDT 1000 --source 6 --number 2 --cluster A")
+    venue.run(f"deposit {erin.sub} USDT 1000 --source 6 --number 2 --cluster B")
+    assert "shortfall=3400" in venue.run(f"custody reverse {lost}", "CUSTODY").stdout
+    assert "3400" in venue.run("custody deposits", "SUPPORT").stdout
+
+    # Accounts are unfrozen one by one. The second debtor shows that the Coordinator has looked in between.
+    venue.run(f"account enable {erin.main}")
+    frank = Customer(venue, "frank")
+    venue.run(f"custody deposit USDT PLAY 5 --id other --account {frank.main}")
+    venue.run(f"withdraw {frank.main} USDT 1005 --source 6 --number 3 --cluster B")
+    venue.run(f"custody reverse USDT PLAY 5 --id other --account {frank.main}")
+    wait_until(lambda: frank.everywhere("status") == {"DISABLED"})
+    venue.run(f"account enable {erin.sub}")
+    assert erin.everywhere("status") == {"ACTIVE"}
+
+
 def test_an_embedded_coordinator_closes_positions_and_updates_a_new_cluster(tmp_path):
     market = Market(Exchange("--dev-feeds"))
     first, second = market.exchange, None

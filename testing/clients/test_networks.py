@@ -4,9 +4,13 @@ import re
 import subprocess
 from decimal import Decimal
 
+import requests
 import test_custody
+from connector import Connector
+from custody import api_at
 from customer_venue import admin as run_admin
 from exchange import LOCKSTEP, wait_until
+from play_chain import PlayChain
 from test_custody import HOME, code_of, play_chain
 
 # This module gets an exchange of its own, because the Auth service limits the logins from one address.
@@ -103,7 +107,7 @@ def test_suspended_deposits_wait_and_are_credited_once(market, admin, staff, ali
     assert (alice.free(), deposit_statuses(alice)) == (1055, [1, 1, 1])
 
 
-def test_a_reversal_takes_what_is_left_and_stops_withdrawals_until_the_rest_is_paid(admin, alice):
+def test_a_reversal_takes_what_is_left_and_stops_withdrawals_until_the_rest_is_paid(market, admin, alice):
     lost = {"externalId": "lost", "asset": "USDT", "network": alice.network, "amount": 500, "accountId": alice.account}
     assert code_of(admin, "POST", "custody/deposit/reverse", **lost) == -9017
     admin("POST", "custody/deposit", **lost)
@@ -113,11 +117,31 @@ def test_a_reversal_takes_what_is_left_and_stops_withdrawals_until_the_rest_is_p
     assert [(one["state"], one["alreadyApplied"], one["shortfall"]) for one in answers] == [("REVERSED", flag, "200.00000000") for flag in (False, True)]
     assert admin("POST", "custody/deposit", **lost)["state"] == "REVERSED"
     assert (alice.free(), deposit_statuses(alice), alice.api.call("GET", "/api/v3/openOrders")) == (0, [2, 1], [])
+    assert code_of(alice.withdraw, 5) == -4015
+    wait_until(lambda: "\nlockstep_deposit_shortfalls 1\n" in requests.get(f"http://{market.exchange.address}/metrics", timeout=20).text)
+    admin("PUT", "account/status", accountId=alice.account, status="ACTIVE")
     assert code_of(admin.step, "claim", leaving, claimant=1) == -9017 and code_of(alice.withdraw, 5) == -4025
     assert admin("POST", "custody/deposit", **lost | {"externalId": "lost:2"})["state"] == "CONFIRMED"  # it was mined again
     assert (alice.free(), admin("GET", "custody/deposits")["shortfalls"], admin.step("claim", leaving, claimant=1)) == (300, [], "CLAIMED")
     rows = admin("GET", "ledger", accountId=alice.account)["rows"]
     assert [Decimal(row["amount"]) for row in rows if row["reason"] == "DEPOSIT_REVERSAL"] == [-300, -200]
+
+
+def test_the_connector_credits_no_deposit_that_was_lost_while_it_was_down(market, admin, alice, tmp_path, monkeypatch):
+    alice.use_network("PLAY")
+    chain = PlayChain(str(tmp_path / "chain.db"), create=True)
+    address = chain.new_address()
+    admin("POST", "custody/deposit-address", network="PLAY", address=address, accountId=alice.account)
+    chain.reorganize(chain.send(address, "USDT", "40"))
+    # As reconcile credits a deposit whose address the exchange has lost.
+    repaired = chain.send(address, "USDT", "7")
+    admin("POST", "custody/deposit", externalId=repaired, asset="USDT", network="PLAY", amount=7, accountId=alice.account)
+    chain.note_payment(repaired, alice.account, None)
+    chain.reorganize(repaired)
+    monkeypatch.setattr("connector.REPORT_LIFE_S", 0)
+    late = Connector(api_at(market.exchange.address, admin.keys), chain)
+    assert chain.unreported_deposits() == [] and late.process(late.reverse_deposit, chain.lost_deposits()) == 2
+    assert (chain.lost_deposits(), alice.free(), deposit_statuses(alice)) == ([], 1000, [2, 1])
 
 
 def test_the_connector_reverses_a_deposit_that_a_reorganization_has_removed(connector, alice):

@@ -155,6 +155,7 @@ def walk_custody(call, customer):
     small = {"externalId": "small", "asset": "USDT", "amount": "0.5000000001"}
     call("POST", "custody/deposit", **small, **address)
     assert len(call("GET", "custody/deposits", **{"from": 0})["deposits"]) == 1
+    assert call("GET", "custody/deposits", onlyShortfalls=True)["deposits"] == []
     call("POST", "custody/deposit/approve", externalId="small")
     call("POST", "custody/deposit/reverse", **small, **address)
     call("POST", "custody/deposit/reverse", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7)
@@ -229,6 +230,8 @@ def walk_import(call):
     call("PUT", "custody/terms", asset="USDT", network="OLD")
     assert call("POST", "import/addresses", 400, rows="70,OLD,a,;x,OLD,b,")["msg"].startswith("Row 2: ")
     call("POST", "import/addresses", rows="70,OLD,a,")
+    call("POST", "import/cutoffs", rows="70", arrivalSeconds=500)
+    assert call("POST", "custody/deposit", 409, externalId="old", asset="USDT", amount=1, network="OLD", address="a", arrivalSeconds=500)["code"] == -9015
     assert {"accountId": 70, "network": "OLD", "address": "a", "addressTag": ""} in call("GET", "import", what="ADDRESSES")["addresses"]
     assert call("GET", "import")["accounts"] > 0
     call("GET", "import", 409, cluster="B")

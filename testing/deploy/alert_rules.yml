@@ -461,6 +461,14 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepClaimOld"}', value: 1}]}
 
+  - name: LockstepDepositShortfall
+    interval: 15s
+    input_series:
+      - {series: 'lockstep_deposit_shortfalls{instance="a",cluster="A"}', values: '0x40 1x40'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepDepositShortfall"}', value: 1}]}
+
   - name: LockstepBackupStale
     interval: 1m
     input_series:

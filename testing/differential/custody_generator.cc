@@ -58,7 +58,7 @@ Step CustodyGenerator::Next(const model::ModelEngine& model) {
   if (random_.Chance(8)) {
     const std::string query = LineOf({"query",
                                       {"account", random_.Chance(5) ? RandomAccount() : 0},
-                                      {"kind", random_.Pick<int>({11, 12, 13, 14, 20, 21})},
+                                      {"kind", random_.Pick<int>({11, 12, 13, 14, 20, 21, 25})},
                                       {"order", RandomAccount()},
                                       {"after", random_.Between(0, 2)},
                                       {"rows", random_.Between(0, 3)}});
@@ -235,6 +235,11 @@ std::string CustodyGenerator::RandomOpening() {
   const LineItem plan("plan_low", random_.Between(1, 2));
   if (random_.Chance(25)) {
     return LineOf({"approve_opening", plan, RandomStamp()});
+  }
+  if (random_.Chance(3)) {  // rare, because the account's undated deposits are then refused
+    return LineOf({"set_deposit_cutoff",
+                   {"target", RandomAccount()},
+                   {"arrival", random_.Pick<std::int64_t>({0, 1, UINT32_MAX})}});
   }
   return LineOf({"credit_opening",
                  plan,

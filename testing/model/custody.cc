@@ -54,6 +54,8 @@ Reason Custody::Execute(Command command) {
       return ApproveOpening(command);
     case sbe::CreditOpening::SBE_TEMPLATE_ID:
       return CreditOpening(command);
+    case sbe::SetDepositCutoff::SBE_TEMPLATE_ID:
+      return SetCutoff(command);
     default:
       return ClosePositions();
   }
@@ -113,7 +115,7 @@ Custody::Rows Custody::CountRows() const {
   }
   rows.totals = totals.size() + state_.moved_alone.size();
   rows.receipts += state_.proposals.size();
-  rows.receipts += state_.opening_plans.size() + state_.openings.size();
+  rows.receipts += state_.opening_plans.size() + state_.openings.size() + state_.cutoffs.size();
   return rows;
 }
 
@@ -406,7 +408,8 @@ std::uint32_t Custody::QueryWithdrawing(std::uint64_t account) {
   return static_cast<std::uint32_t>(sums.size());
 }
 
-std::uint32_t Custody::QueryUncredited(std::uint64_t skip, std::uint32_t max_rows, bool& more) {
+std::uint32_t Custody::QueryUncredited(bool only_shortfalls, std::uint64_t skip,
+                                       std::uint32_t max_rows, bool& more) {
   std::uint64_t seen = 0;
   std::uint32_t rows = 0;
   const auto is_on_page = [&] {
@@ -416,17 +419,19 @@ std::uint32_t Custody::QueryUncredited(std::uint64_t skip, std::uint32_t max_row
     return is_wanted && !more;
   };
   for (const CustodyState::Dust& dust : state_.dust) {
-    if (is_on_page()) {
+    if (!only_shortfalls && is_on_page()) {
       engine_.events_.CustodyBalance(0, dust.asset, TotalsOf(dust.asset));
     }
   }
   for (const CustodyState::Shortfall& owed : state_.shortfalls) {
     if (is_on_page()) {
-      engine_.events_.CustodyBalance(owed.account, owed.asset, {.shortfall = owed.amount});
+      engine_.events_.CustodyBalance(
+          owed.account, owed.asset, {.shortfall = owed.amount},
+          engine_.accounts_.at(owed.account).status == sbe::AccountStatus::DISABLED);
     }
   }
   for (const std::uint64_t id : state_.held) {
-    if (is_on_page()) {
+    if (!only_shortfalls && is_on_page()) {
       RespondToRepeat(state_.payments[id - 1]);
     }
   }

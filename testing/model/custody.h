@@ -37,7 +37,8 @@ class Custody {
   std::uint32_t QueryAddresses(std::uint64_t account);
   std::uint32_t QueryWithdrawals(std::uint64_t skip, std::uint32_t max_rows, bool& more);
   std::uint32_t QueryFunds();
-  std::uint32_t QueryUncredited(std::uint64_t skip, std::uint32_t max_rows, bool& more);
+  std::uint32_t QueryUncredited(bool only_shortfalls, std::uint64_t skip, std::uint32_t max_rows,
+                                bool& more);
   std::uint32_t QueryWithdrawing(std::uint64_t account);
 
  private:
@@ -111,6 +112,7 @@ class Custody {
   void Settle(Payment& deposit, std::uint8_t state);
   void TakeBack(const Payment& deposit, std::int64_t more);
   void Seize(const Payment& deposit, std::int64_t more);
+  void FreezeCustomer(std::uint64_t debtor);
 
   void ExpireReceipts();
   [[nodiscard]] bool HaveSameContent(const Payment& a, const Payment& b) const;
@@ -135,6 +137,7 @@ class Custody {
 
   [[nodiscard]] Reason ApproveOpening(Command command);
   [[nodiscard]] Reason CreditOpening(Command command);
+  [[nodiscard]] Reason SetCutoff(Command command);
 
   ModelEngine& engine_;
   CustodyState& state_;

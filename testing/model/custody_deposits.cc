@@ -146,6 +146,9 @@ Reason Custody::Receive(Command command, Payment deposit, std::int64_t dust,
   if (deposit.account == 0) {
     return UNKNOWN_ADDRESS;
   }
+  if (state_.cutoffs.contains(deposit.account) && arrived_s <= state_.cutoffs.at(deposit.account)) {
+    return NUMBER_FORGOTTEN;
+  }
   if (const Reason reason = CheckTarget(deposit.account); reason != NONE) {
     return reason;
   }
@@ -244,6 +247,9 @@ Reason Custody::Reverse(Command command) {
     reversal.id = deposit->id;
     reversal.state = deposit->state = PaymentState::REVERSED;
     Seize(*deposit, deposit->amount);
+    if (ShortfallOf(*deposit) != 0) {
+      FreezeCustomer(deposit->account);
+    }
   }
   reversal.counterparty = static_cast<std::uint64_t>(ShortfallOf(*deposit));
   return Respond(reversal);
@@ -355,6 +361,30 @@ void Custody::Seize(const Payment& deposit, std::int64_t more) {
   engine_.events_.SetUnsolicited(false);
   engine_.outcome_ = outcome;
   TakeBack(deposit, more);
+}
+
+void Custody::FreezeCustomer(std::uint64_t debtor) {
+  const auto customer = [&](std::uint64_t id) {
+    return engine_.owners_.contains(id) ? engine_.owners_.at(id) : id;
+  };
+  std::vector<Symbol*> symbols;
+  for (auto& [id, symbol] : engine_.symbols_) {
+    if (engine_.AcceptsCancels(symbol)) {
+      symbols.push_back(&symbol);
+    }
+  }
+  const Outcome outcome = engine_.outcome_;
+  engine_.events_.SetUnsolicited(true);
+  for (auto& [id, account] : engine_.accounts_) {
+    if (customer(id) == customer(debtor) && account.status == sbe::AccountStatus::ACTIVE) {
+      account.status = sbe::AccountStatus::DISABLED;
+      engine_.events_.AccountDefinition({}, id, account.status);
+      engine_.CancelOrdersOf(id, symbols, sbe::Side::NONE, sbe::EndReason::CANCEL_ALL,
+                             OrderGroup::kAll);
+    }
+  }
+  engine_.events_.SetUnsolicited(false);
+  engine_.outcome_ = outcome;
 }
 
 }  // namespace lockstep::model

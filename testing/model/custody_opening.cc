@@ -68,4 +68,26 @@ Reason Custody::CreditOpening(Command command) {
   return NONE;
 }
 
+Reason Custody::SetCutoff(Command command) {
+  const auto codec = Decode<sbe::SetDepositCutoff>(command);
+  const std::uint64_t account = codec.targetAccount();
+  const std::int64_t now_s = engine_.now_ns_ / 1'000'000'000;
+  if (engine_.rules_ < 9) {
+    return UNKNOWN_COMMAND;
+  }
+  if (codec.arrivalSeconds() > now_s + 86'400) {
+    return INVALID_DEFINITION;
+  }
+  if (const Reason reason = CheckTarget(account); reason != NONE) {
+    return reason;
+  }
+  const bool is_new = !state_.cutoffs.contains(account);
+  if (is_new && CountRows().receipts >= 64 * PoolOfAccounts()) {
+    return EXCHANGE_FULL;
+  }
+  state_.cutoffs[account] = codec.arrivalSeconds();
+  engine_.events_.OpeningReport(sbe::OpeningFact::CUTOFF, account, 0, state_.cutoffs.at(account));
+  return NONE;
+}
+
 }  // namespace lockstep::model

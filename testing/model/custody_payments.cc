@@ -291,6 +291,7 @@ Reason Custody::End(Payment& withdrawal, std::uint8_t state) {
     asset.fee_account += withdrawal.fee;
   } else {
     engine_.ApplyTransfer(withdrawal.account, withdrawal.asset, GrossOf(withdrawal), withdrawal.id);
+    TakeBack(withdrawal, 0);
   }
   return Respond(withdrawal);
 }

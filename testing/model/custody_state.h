@@ -76,6 +76,7 @@ struct CustodyState {
   std::set<std::pair<std::uint64_t, std::uint64_t>> opening_plans;
   // The import's name and the amount, by account and asset.
   std::map<std::pair<std::uint64_t, std::uint32_t>, std::pair<std::string, std::int64_t>> openings;
+  std::map<std::uint64_t, std::int64_t> cutoffs;  // Unix time, by account
 
   // Whether the payment's external id or client id is still recognised.
   [[nodiscard]] bool KnowsIdOf(const Payment& payment) const {

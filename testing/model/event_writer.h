@@ -222,7 +222,7 @@ class EventWriter {
   void CustodyTerms(const NetworkTerms& terms, std::uint64_t unused, bool image);
   void NetworkRules(const lockstep::NetworkRules& rules, std::uint64_t due, bool image);
   void CustodyBalance(std::uint64_t account, std::uint32_t asset,
-                      const lockstep::CustodyBalance& balance);
+                      const lockstep::CustodyBalance& balance, bool is_frozen = false);
   void AddressReport(std::uint64_t account, const PaymentAddress& address, std::int64_t listed_ns);
   void PaymentReport(const Payment& payment);
   void HouseFunds(sbe::LedgerBook::Value book, std::uint32_t asset, std::uint32_t contract,

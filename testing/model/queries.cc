@@ -30,7 +30,8 @@ enum Kind : std::uint8_t {
   kWithdrawals = 13,
   kHouseFunds = 14,
   kUncredited = 20,
-  kWithdrawing = 21
+  kWithdrawing = 21,
+  kShortfalls = 25
 };
 
 }  // namespace
@@ -64,7 +65,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
   const auto account = accounts_.find(context_.account);
   const bool of_custody =
       context_.account == 0 && ((kind >= kCustodyTerms && kind <= kHouseFunds) ||
-                                kind == kUncredited || kind == kWithdrawing);
+                                kind == kUncredited || kind == kWithdrawing || kind == kShortfalls);
   const bool of_all =
       of_custody || kind == kReference || (kind == kTransfers && context_.account == 0);
   if (!of_all && !lacks_row && account == accounts_.end()) {
@@ -154,8 +155,10 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     rows = Custody(*this).QueryWithdrawing(codec.orderId());
   } else if (of_custody && kind != kHouseFunds) {
     const std::uint32_t max_rows = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
-    const auto list = kind == kWithdrawals ? &Custody::QueryWithdrawals : &Custody::QueryUncredited;
-    rows = (Custody(*this).*list)(codec.afterOrderId(), std::min(max_rows, kMaxRows), more);
+    const std::uint32_t page = std::min(max_rows, kMaxRows);
+    rows = kind == kWithdrawals ? Custody(*this).QueryWithdrawals(codec.afterOrderId(), page, more)
+                                : Custody(*this).QueryUncredited(kind == kShortfalls,
+                                                                 codec.afterOrderId(), page, more);
   } else if (of_custody) {
     rows = Custody(*this).QueryFunds();
   } else if (reason == kPass) {

@@ -140,6 +140,8 @@ std::map<std::string, std::vector<Reason>> CustodyReasons() {
   table[TemplateKey<sbe::CreditOpening>()] = {
       INVALID_DEFINITION, NEEDS_OTHER_APPROVER, PAYMENT_ID_REUSED, UNKNOWN_ACCOUNT,
       UNKNOWN_ASSET,      INVALID_AMOUNT,       EXCHANGE_FULL,     UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::SetDepositCutoff>()] = {INVALID_DEFINITION, UNKNOWN_ACCOUNT, EXCHANGE_FULL,
+                                                 UNKNOWN_COMMAND};
   table[TemplateKey<sbe::SetNetworkRules>()] = {UNKNOWN_ASSET, INVALID_DEFINITION, EXCHANGE_FULL,
                                                 UNKNOWN_COMMAND};
   table[TemplateKey<sbe::ChangeDepositAddress>()] = {

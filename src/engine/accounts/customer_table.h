@@ -65,7 +65,15 @@ class CustomerTable {
     }
     return SumOfCustomer(OwnerOf(account) != 0 ? OwnerOf(account) : accounts_[account].id, held);
   }
-  // The same, by the id of the main account.
+  // Calls `visit(slot)` for the same accounts, in an order that differs between replicas.
+  template <class Visit>
+  void ForEach(AccountSlot account, const Visit& visit) const {
+    static_cast<void>(Sum(account, [&](AccountSlot slot) {
+      visit(slot);
+      return 0U;
+    }));
+  }
+  // As Sum, by the id of the main account.
   template <class Held>
   [[nodiscard]] std::uint64_t SumOfCustomer(std::uint64_t id, const Held& held) const {
     const AccountSlot main = accounts_.Find(id);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/limits.h"
+#include "base/time_units.h"
 #include "engine/commands/second_operator.h"
 #include "engine/memory/hash.h"
 #include "lockstep_sbe/ApproveOpening.h"
@@ -10,6 +11,7 @@
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
 #include "lockstep_sbe/OpeningReport.h"
+#include "lockstep_sbe/SetDepositCutoff.h"
 
 namespace lockstep {
 namespace {
@@ -115,6 +117,28 @@ RejectReason OpeningCommands::Credit(std::span<const std::byte> command) {
   return RejectReason::NONE;
 }
 
+RejectReason OpeningCommands::SetCutoff(std::span<const std::byte> command) {
+  const auto codec = Decode<sbe::SetDepositCutoff>(command);
+  const std::uint64_t account = codec.targetAccount();
+  const std::int64_t cutoff_s = codec.arrivalSeconds();
+  // A block's time may be ahead of the clock.
+  if (cutoff_s * kNsPerSecond - kNsPerDay > state_.clock.now_ns) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  if (const RejectReason reason = CheckTarget(account); reason != RejectReason::NONE) {
+    return reason;
+  }
+  const TableKey key = DepositCutoffKey(account);
+  if (state_.custody != nullptr && state_.custody->receipts.Find(key) == nullptr &&
+      !HasRoom(state_.custody->receipts)) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+
+  state_.OpenCustody().receipts.Put(key, {static_cast<std::uint64_t>(cutoff_s), 0});
+  Report(sbe::OpeningFact::CUTOFF, cutoff_s, 0, account);
+  return RejectReason::NONE;
+}
+
 void OpeningCommands::ReportRoom() const {
   using Fact = sbe::OpeningFact;
   const auto report = [this](Fact::Value fact, std::size_t capacity, std::size_t used) {
@@ -152,7 +176,7 @@ QuerySummary OpeningCommands::Query(QueryKind kind, std::string_view name,
   }
   const std::uint64_t content = HashOfImportName(name);
   return WriteOpeningPage(state_.custody->receipts, skip, [&](const auto& row) {
-    if (row.key[0] != kOpeningScope || row.value.content != content) {
+    if (row.key[0] != kOpeningScope || (!name.empty() && row.value.content != content)) {
       return false;
     }
     Report(sbe::OpeningFact::CREDITED_BEFORE, static_cast<std::int64_t>(row.value.result),

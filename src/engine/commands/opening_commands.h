@@ -20,6 +20,7 @@ class OpeningCommands : public PaymentHandler {
 
   RejectReason Approve(std::span<const std::byte> command);
   RejectReason Credit(std::span<const std::byte> command);
+  RejectReason SetCutoff(std::span<const std::byte> command);
 
   [[nodiscard]] static bool Serves(QueryKind kind) {
     return kind >= QueryKind::kOpeningRoom && kind <= QueryKind::kDepositAddresses;

@@ -5,6 +5,7 @@
 // changed nothing, except that old receipts may have expired; the caller writes the Reject.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -16,6 +17,8 @@
 #include "engine/events/reporter.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
+#include "lockstep_sbe/LedgerBook.h"
+#include "lockstep_sbe/LedgerReason.h"
 #include "protocol/custody.h"
 
 namespace lockstep {
@@ -90,6 +93,31 @@ class PaymentHandler {
     AccountSlot account = state_.accounts.Find(id);
     state_.accounts.EnsureRow(id, account);
     return account;
+  }
+  // Debits as much of `owed` as the payment's account has free in its asset. Returns that amount.
+  std::int64_t TakeBack(const Payment& payment, std::int64_t owed, sbe::LedgerReason::Value reason,
+                        sbe::LedgerBook::Value counter_book) {
+    const AccountSlot account = state_.accounts.Find(payment.account);
+    const std::uint32_t asset = state_.assets.Find(payment.asset);
+    const std::int64_t taken = std::min(owed, state_.ledger.Of(account, asset).free);
+    if (taken != 0) {
+      state_.ledger.AddDeposit(asset, -taken);
+      reporter_.ChangeBalance({.reason = reason,
+                               .account = account,
+                               .counter_book = counter_book,
+                               .asset = asset,
+                               .amount = -taken,
+                               .reference = payment.id,
+                               .note = payment.external_id.view()});
+    }
+    return taken;
+  }
+  // Takes what the free balance has of the account's shortfall, plus `more`.
+  void Collect(const Payment& payment, std::int64_t more) {
+    const std::int64_t owed = state_.custody->ShortfallOf(payment.account, payment.asset) + more;
+    const std::int64_t taken =
+        TakeBack(payment, owed, sbe::LedgerReason::DEPOSIT_REVERSAL, sbe::LedgerBook::CUSTODY);
+    state_.custody->SetShortfall(payment.account, payment.asset, owed - taken);
   }
   // A repeat of the request gets the payment's id and state from the outcome.
   RejectReason Respond(const Payment& payment, bool is_repeat = false) {

@@ -291,6 +291,7 @@ RejectReason WithdrawalCommands::Finish(const Payment& withdrawal, std::uint64_t
                              .amount = withdrawal.amount + withdrawal.fee,
                              .reference = withdrawal.id,
                              .note = withdrawal.client_id.view()});
+    Collect(withdrawal, 0);
     return Respond(withdrawal);
   }
   state_.ledger.AddDeposit(asset, -withdrawal.amount);

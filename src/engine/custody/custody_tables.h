@@ -63,6 +63,9 @@ struct ExpiringPayment {
 [[nodiscard]] TableKey AddressKey(const PaymentAddress& address);
 [[nodiscard]] TableKey PaymentIdKey(std::uint64_t scope, std::string_view id);
 [[nodiscard]] constexpr TableKey OutcomeKey(std::uint64_t withdrawal) { return {0, 0, withdrawal}; }
+// In the table `receipts`: the result is the arrival time up to which an imported account's deposits
+// belong to another system.
+[[nodiscard]] constexpr TableKey DepositCutoffKey(std::uint64_t account) { return {0, 3, account}; }
 // What an operator has moved alone, in the table `usage`.
 [[nodiscard]] constexpr TableKey OperatorUsageKey(std::uint64_t main_account, std::uint32_t asset) {
   return {main_account, asset, 1};
@@ -152,7 +155,7 @@ class CustodyTables {
   KeyedTable<ListedAddress, 4> allowlists;          // account, place
   KeyedTable<DailyUsage, 8> usage;                  // account, asset; and OperatorUsageKey
   KeyedTable<Payment, 1> withdrawals;               // id
-  KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey, OutcomeKey, ProposalKey
+  KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey, OutcomeKey and others
   // Since rules 9. Snapshots and digests omit these tables while all of them are empty.
   KeyedTable<NetworkRules::OfAsset, 1> asset_rules;        // NetworkKey(asset)
   KeyedTable<NetworkRules::OfAddresses, 1> address_rules;  // NetworkKey(0)

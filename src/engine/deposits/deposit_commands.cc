@@ -13,9 +13,11 @@
 #include "engine/config/pool_sizes.h"
 #include "engine/custody/custody_tables.h"
 #include "engine/events/custody_events.h"
+#include "engine/losses/timeline_tables.h"
 #include "engine/memory/hash.h"
 #include "engine/memory/keyed_table.h"
 #include "engine/state/current_command.h"
+#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/ApproveDeposit.h"
 #include "lockstep_sbe/CreditDeposit.h"
 #include "lockstep_sbe/CreditExactDeposit.h"
@@ -98,7 +100,7 @@ RejectReason DepositCommands::SetRules(std::span<const std::byte> command) {
     ++credited;
     const Payment deposit = EndHold(TableKey(row.key), sbe::PaymentState::CONFIRMED);
     reporter_.Unsolicited([&] {
-      Book(deposit);
+      Release(deposit);
       WritePaymentReport(events_, deposit, false);
     });
   }
@@ -156,6 +158,10 @@ RejectReason DepositCommands::CheckNew(const Report& report) const {
   }
   if (deposit.account == 0) {
     return RejectReason::UNKNOWN_ADDRESS;
+  }
+  if (const Receipt* const cutoff = custody.receipts.Find(DepositCutoffKey(deposit.account));
+      cutoff != nullptr && report.arrived_s <= cutoff->result) {
+    return RejectReason::NUMBER_FORGOTTEN;
   }
   if (const RejectReason reason = CheckTarget(deposit.account); reason != RejectReason::NONE) {
     return reason;
@@ -269,7 +275,7 @@ RejectReason DepositCommands::Approve(std::span<const std::byte> command) {
     return RejectReason::INVALID_AMOUNT;
   }
   const Payment deposit = EndHold(key, sbe::PaymentState::CONFIRMED);
-  Book(deposit);
+  Release(deposit);
   return Respond(deposit);
 }
 
@@ -318,6 +324,9 @@ RejectReason DepositCommands::Reverse(std::span<const std::byte> command) {
   } else {
     deposit.state = sbe::PaymentState::REVERSED;
     Seize(deposit, deposit.amount);
+    if (custody.ShortfallOf(deposit.account, deposit.asset) != 0) {
+      reporter_.Unsolicited([&] { FreezeCustomer(state_.accounts.Find(deposit.account)); });
+    }
   }
   deposit.counterparty =
       static_cast<std::uint64_t>(custody.ShortfallOf(deposit.account, deposit.asset));
@@ -400,21 +409,21 @@ Payment DepositCommands::EndHold(const TableKey& key, std::uint8_t state) {
   return deposit;
 }
 
-void DepositCommands::Collect(const Payment& deposit, std::int64_t more) {
-  const AccountSlot account = state_.accounts.Find(deposit.account);
-  const std::uint32_t asset = state_.assets.Find(deposit.asset);
-  const std::int64_t owed = state_.custody->ShortfallOf(deposit.account, deposit.asset) + more;
-  const std::int64_t taken = std::min(owed, state_.ledger.Of(account, asset).free);
-  state_.custody->SetShortfall(deposit.account, deposit.asset, owed - taken);
-  if (taken != 0) {
-    state_.ledger.AddDeposit(asset, -taken);
-    reporter_.ChangeBalance({.reason = sbe::LedgerReason::DEPOSIT_REVERSAL,
-                             .account = account,
-                             .counter_book = sbe::LedgerBook::CUSTODY,
-                             .asset = asset,
-                             .amount = -taken,
-                             .reference = deposit.id,
-                             .note = deposit.external_id.view()});
+void DepositCommands::Release(const Payment& deposit) {
+  Book(deposit);
+  const TableKey key{deposit.account, deposit.asset};
+  const std::int64_t* const debt =
+      state_.timeline == nullptr ? nullptr : state_.timeline->shortfalls.Find(key);
+  if (debt == nullptr) {
+    return;
+  }
+  const std::int64_t owed = *debt;
+  const std::int64_t left =
+      owed - TakeBack(deposit, owed, sbe::LedgerReason::RECONCILIATION, sbe::LedgerBook::CLUSTERS);
+  if (left == 0) {
+    state_.timeline->shortfalls.Erase(key);
+  } else {
+    state_.timeline->shortfalls.Put(key, left);
   }
 }
 
@@ -425,6 +434,26 @@ void DepositCommands::Seize(const Payment& deposit, std::int64_t more) {
                       owed);
   });
   Collect(deposit, more);
+}
+
+void DepositCommands::FreezeCustomer(AccountSlot debtor) {
+  std::uint64_t budget = cancels_.Budget();
+  // A snapshot changes the order of a customer's list, so this goes by the accounts' ids.
+  for (;;) {
+    AccountSlot next = kNoAccount;
+    state_.customers.ForEach(debtor, [&](AccountSlot slot) {
+      if (state_.accounts[slot].IsActive() &&
+          (next == kNoAccount || state_.accounts[slot].id < state_.accounts[next].id)) {
+        next = slot;
+      }
+    });
+    if (next == kNoAccount) {
+      return;
+    }
+    state_.accounts.SetStatus(next, sbe::AccountStatus::DISABLED);
+    reporter_.ReportAccount(next);
+    cancels_.CancelWithin(budget, next, {}, EndReason::CANCEL_ALL);
+  }
 }
 
 }  // namespace lockstep

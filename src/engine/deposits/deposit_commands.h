@@ -10,6 +10,7 @@
 
 #include "engine/commands/payment_handler.h"
 #include "engine/deposits/free_funds.h"
+#include "engine/matching/mass_cancels.h"
 
 namespace lockstep {
 
@@ -18,6 +19,7 @@ class DepositCommands : public PaymentHandler {
   DepositCommands(EngineState& state, CurrentCommand& current, EventWriter& events,
                   Matcher& matcher, PerpetualMarkets& perpetuals)
       : PaymentHandler(state, current, events),
+        cancels_(matcher.mass_cancels()),
         free_funds_(state, current, events, matcher, perpetuals) {}
 
   // Cost: one pass over the held deposits.
@@ -51,11 +53,16 @@ class DepositCommands : public PaymentHandler {
   void Book(const Payment& deposit);
   // Takes the deposit out of the table, in its new state.
   Payment EndHold(const TableKey& key, std::uint8_t state);
-  // Takes what the free balance has of the account's shortfall, plus `more`.
-  void Collect(const Payment& deposit, std::int64_t more);
-  // The same, after cancelling orders and emptying the futures wallet as needed.
+  // Books a deposit that was held. A lost timeline may have credited it already, and paid it out, so
+  // it pays off what a repair could not debit.
+  void Release(const Payment& deposit);
+  // As Collect, after cancelling orders and emptying the futures wallet as needed.
   void Seize(const Payment& deposit, std::int64_t more);
+  // Disables the customer's accounts and cancels their orders, so that no trade can pass their other
+  // funds to an accomplice.
+  void FreezeCustomer(AccountSlot debtor);
 
+  MassCancels& cancels_;
   FreeFunds free_funds_;
 };
 

@@ -42,10 +42,10 @@ void WriteNetworkRules(EventWriter& events, const NetworkRules& rules, std::uint
 }
 
 void WriteCustodyBalance(EventWriter& events, std::uint64_t account, std::uint32_t asset_id,
-                         const CustodyBalance& balance) {
+                         const CustodyBalance& balance, bool is_frozen) {
   auto event = events.Begin<sbe::CustodyBalance>(account, 0, 0);
   events.FillReply(event, 0, true);
-  PutCustodyBalance(event, asset_id, balance);
+  PutCustodyBalance(event, asset_id, balance, is_frozen);
   events.Commit(event);
 }
 

@@ -319,7 +319,9 @@ class AdminGateway::Impl final : public HttpHandler {
 
   void CheckAges() {
     ages_.CheckTransfers(Leads() && partition_ != nullptr);
-    ages_.CheckClaims(Leads() && !reference_.custody_terms().empty());
+    const bool has_custody = Leads() && !reference_.custody_terms().empty();
+    ages_.CheckClaims(has_custody);
+    ages_.CheckShortfalls(has_custody);
   }
 
   void OnTick() {

@@ -78,7 +78,7 @@ void WriteWithdrawalMembers(JsonWriter& json, const ReferenceData& reference,
   json.TimeField("time", withdrawal.created_ns);
 }
 
-void WriteUncreditedFunds(JsonWriter& json, const ReferenceData& reference,
+void WriteUncreditedFunds(JsonWriter& json, const ReferenceData& reference, const KeyStore& keys,
                           const CustodyRows& rows) {
   std::vector<CustodyRows::Balance> totals;
   std::vector<CustodyRows::Balance> shortfalls;
@@ -97,6 +97,13 @@ void WriteUncreditedFunds(JsonWriter& json, const ReferenceData& reference,
     json.Field("accountId", row.account.value());
     json.Field("asset", asset.name);
     json.DecimalField("amount", row.amounts.shortfall, asset.scale);
+    json.Field("frozen", row.is_frozen);
+    const AccountId main_account = keys.MainAccountOf(row.account);
+    std::vector<AccountId> others = keys.SubAccountsOf(main_account);
+    others.push_back(main_account);
+    std::erase(others, row.account);
+    json.ObjectsField("otherAccounts", others,
+                      [&](AccountId other) { json.Field("accountId", other.value()); });
   });
   json.ObjectsField("deposits", rows.deposits, [&](const Payment& deposit) {
     const AssetInfo& asset = reference.assets().at(AssetId(deposit.asset));
@@ -215,16 +222,18 @@ void MoneyReads::Withdrawals(const ApiCall& call, ParameterReader& reader) {
 
 void MoneyReads::UncreditedFunds(const ApiCall& call, ParameterReader& reader) {
   const auto from = static_cast<std::uint64_t>(reader.Integer("from").value_or(0));
-  const auto write = [from](JsonWriter& json, const ReferenceData& reference,
-                            const QueryResponse& response) {
+  const bool only_shortfalls = reader.Boolean("onlyShortfalls").value_or(false);
+  const auto write = [this, from](JsonWriter& json, const ReferenceData& reference,
+                                  const QueryResponse& response) {
     json.BeginObject();
-    WriteUncreditedFunds(json, reference, response.custody);
+    WriteUncreditedFunds(json, reference, deps_.keys, response.custody);
     if (response.more) {
       json.Field("next", from + response.rows);
     }
     json.EndObject();
   };
-  AskEngine(call, reader, QueryKind::kUncredited, from, write);
+  AskEngine(call, reader, only_shortfalls ? QueryKind::kShortfalls : QueryKind::kUncredited, from,
+            write);
 }
 
 void MoneyReads::AskEngine(const ApiCall& call, ParameterReader& reader, QueryKind kind,

@@ -40,6 +40,19 @@ void PaymentAges::CheckClaims(bool is_watched) {
   }
 }
 
+void PaymentAges::CheckShortfalls(bool is_watched) {
+  const auto on_page = [this](const QueryResponse& page) {
+    awaits_shortfalls_ = false;
+    shortfalls_ = page.rows;
+  };
+  if (!is_watched) {
+    shortfalls_ = 0;
+  } else if (!awaits_shortfalls_) {
+    awaits_shortfalls_ =
+        queries_.QueryCustody(QueryKind::kShortfalls, AccountId(), 0, clock_.WallNs(), on_page);
+  }
+}
+
 void PaymentAges::OnWithdrawals(const QueryResponse& page) {
   awaits_withdrawals_ = false;
   const std::int64_t now_ns = clock_.MonotonicNs();

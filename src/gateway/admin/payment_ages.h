@@ -1,4 +1,5 @@
-// Finds the oldest open transfer and the oldest claim, for the metrics that show stuck funds.
+// Finds the oldest open transfer, the oldest claim and the shortfalls, for the metrics that show
+// stuck funds.
 //
 // The engine does not store the time of a claim, so its age counts from when this leader first saw it.
 // Threads: the trading loop; any thread may read the ages.
@@ -17,12 +18,15 @@ class PaymentAges {
  public:
   PaymentAges(EngineQueries& queries, const Clock& clock) : queries_(queries), clock_(clock) {}
 
-  // Each call reads at most one page from the engine. The age is 0 unless `is_watched`.
+  // Each call reads at most one page from the engine. Its figure is 0 unless `is_watched`.
   void CheckTransfers(bool is_watched);
   void CheckClaims(bool is_watched);
+  void CheckShortfalls(bool is_watched);
 
   [[nodiscard]] std::int64_t transfer_age_ns() const { return transfer_age_ns_; }
   [[nodiscard]] std::int64_t claim_age_ns() const { return claim_age_ns_; }
+  // Counts at most one page.
+  [[nodiscard]] std::uint32_t shortfalls() const { return shortfalls_; }
 
  private:
   void OnWithdrawals(const QueryResponse& page);
@@ -31,12 +35,14 @@ class PaymentAges {
   const Clock& clock_;
   bool awaits_transfers_ = false;
   bool awaits_withdrawals_ = false;
+  bool awaits_shortfalls_ = false;
   std::uint64_t next_withdrawal_ = 0;
   // When each claim was first seen, by withdrawal id.
   std::map<std::uint64_t, std::int64_t> last_pass_;
   std::map<std::uint64_t, std::int64_t> this_pass_;
   std::atomic<std::int64_t> transfer_age_ns_{0};
   std::atomic<std::int64_t> claim_age_ns_{0};
+  std::atomic<std::uint32_t> shortfalls_{0};
 };
 
 }  // namespace lockstep

@@ -130,6 +130,7 @@ struct CustodyRows {
     AccountId account;  // none: the asset's totals
     AssetId asset;
     CustodyBalance amounts;
+    bool is_frozen = false;
   };
 
   std::vector<Terms> terms;

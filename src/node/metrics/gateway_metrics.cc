@@ -109,6 +109,10 @@ void AddPaymentMetrics(Metrics& metrics, const PaymentAges& ages) {
   metrics.AddGauge("lockstep_oldest_claim_seconds",
                    "How long this leader has seen the oldest claim of a withdrawal", {},
                    [&ages] { return static_cast<double>(ages.claim_age_ns()) / kNsPerSecond; });
+  metrics.AddGauge(
+      "lockstep_deposit_shortfalls",
+      "Unpaid shortfalls of reversed deposits, up to one page of them; 0 on a follower", {},
+      [&ages] { return static_cast<double>(ages.shortfalls()); });
 }
 
 void AddCeilingMetrics(Metrics& metrics, const CeilingWatch& watch) {

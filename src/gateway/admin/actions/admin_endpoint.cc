@@ -111,6 +111,8 @@ constexpr std::array kEndpoints = {
                   Scope::kCustody},
     AdminEndpoint{Id::kImportAddresses, kPost, "/admin/v1/import/addresses", "IMPORT_ADDRESSES", 0,
                   Scope::kCustody},
+    AdminEndpoint{Id::kImportCutoffs, kPost, "/admin/v1/import/cutoffs", "IMPORT_CUTOFFS", 0,
+                  Scope::kCustody},
 };
 
 }  // namespace

@@ -71,6 +71,7 @@ enum class AdminEndpointId : std::uint8_t {
   kApproveImport,
   kImportBalances,
   kImportAddresses,
+  kImportCutoffs,
   kPreviewAsset,
   kPreviewSymbol,
 };

@@ -261,6 +261,16 @@ AdminAction MakeDeposit(const ActionRequest& request, ParameterReader& reader,
     action = CustodyStep<sbe::CreditDeposit>(request, "deposit",
                                              [&](auto& codec) { put(codec.reserved(arrived_s)); });
   }
+  action.explain = [](const StepOutcome& outcome) -> std::optional<ApiError> {
+    if (outcome.reason != sbe::RejectReason::NUMBER_FORGOTTEN) {
+      return std::nullopt;
+    }
+    ApiError error = MakeAdminError(outcome.reason, "");
+    error.message =
+        "arrivalSeconds is missing or too old: this deposit may be part of an imported balance, or "
+        "its receipt may have expired. Check the books.";
+    return error;
+  };
   action.write_response = [amount, scale = asset->scale](JsonWriter& json,
                                                          const std::vector<StepOutcome>& outcomes) {
     const StepOutcome& outcome = outcomes.front();

@@ -84,9 +84,9 @@ void StampAction(AdminAction& action, const OperatorStamp& stamp, ParameterReade
   if (!action.steps.front().command.AppendRecord(std::as_bytes(std::span(&stamp, 1)))) {
     return reader.Fail(ErrorKind::kInvalidParameter, "externalId");
   }
-  action.explain = [](const StepOutcome& outcome) -> std::optional<ApiError> {
+  action.explain = [other = action.explain](const StepOutcome& outcome) -> std::optional<ApiError> {
     if (outcome.reason != sbe::RejectReason::NEEDS_OTHER_APPROVER) {
-      return std::nullopt;
+      return other ? other(outcome) : std::nullopt;
     }
     ApiError error = MakeAdminError(AdminErrorKind::kNeedsOtherApprover);
     error.message =

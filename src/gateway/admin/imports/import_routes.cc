@@ -22,6 +22,7 @@
 #include "lockstep_sbe/ChangeDepositAddress.h"
 #include "lockstep_sbe/CreditOpening.h"
 #include "lockstep_sbe/OpeningFact.h"
+#include "lockstep_sbe/SetDepositCutoff.h"
 #include "protocol/custody.h"
 #include "protocol/query_kind.h"
 
@@ -135,6 +136,22 @@ AdminAction MakeImportedAddresses(const ActionRequest& request, ParameterReader&
   return MakeImportBatch(request, reader, reference, kFields, make);
 }
 
+AdminAction MakeDepositCutoffs(const ActionRequest& request, ParameterReader& reader,
+                               const ReferenceData& reference) {
+  static constexpr std::array<std::string_view, 1> kFields = {"accountId"};
+  const std::int64_t arrived_s = reader.Integer("arrivalSeconds").value_or(0);
+  if (arrived_s == 0 || !std::in_range<std::uint32_t>(arrived_s)) {
+    reader.Fail(ErrorKind::kInvalidParameter, "arrivalSeconds");
+  }
+  const auto make = [&](ParameterReader& row, const RequestId& id) {
+    const AccountId account = ReadAccountId(row);
+    return AdminCommand::Of<sbe::SetDepositCutoff>(id, [&](auto& codec) {
+      codec.targetAccount(account.value()).arrivalSeconds(static_cast<std::uint32_t>(arrived_s));
+    });
+  };
+  return MakeImportBatch(request, reader, reference, kFields, make);
+}
+
 void WriteImportRoom(JsonWriter& json, const ReferenceData& reference,
                      const QueryResponse& response) {
   using Fact = sbe::OpeningFact;
@@ -182,7 +199,8 @@ void WriteImportRows(JsonWriter& json, const ReferenceData& reference, QueryKind
 bool IsImportAction(AdminEndpointId endpoint) {
   return endpoint == AdminEndpointId::kApproveImport ||
          endpoint == AdminEndpointId::kImportBalances ||
-         endpoint == AdminEndpointId::kImportAddresses;
+         endpoint == AdminEndpointId::kImportAddresses ||
+         endpoint == AdminEndpointId::kImportCutoffs;
 }
 
 AdminAction MakeImportAction(const ActionRequest& request, ParameterReader& reader,
@@ -192,6 +210,8 @@ AdminAction MakeImportAction(const ActionRequest& request, ParameterReader& read
       return MakeImportApproval(request, reader);
     case AdminEndpointId::kImportBalances:
       return MakeOpeningBalances(request, reader, reference);
+    case AdminEndpointId::kImportCutoffs:
+      return MakeDepositCutoffs(request, reader, reference);
     default:
       return MakeImportedAddresses(request, reader, reference);
   }
@@ -204,7 +224,7 @@ void ShowImportState(const ApiCall& call, ParameterReader& reader, const Referen
   std::string_view name;
   if (what == "BALANCES") {
     kind = QueryKind::kOpeningBalances;
-    name = MandatoryPaymentText(reader, "name", sizeof(NetworkName));
+    name = reader.Has("name") ? MandatoryPaymentText(reader, "name", sizeof(NetworkName)) : "";
   } else if (what == "ADDRESSES") {
     kind = QueryKind::kDepositAddresses;
   } else if (what != "ROOM") {
