@@ -16,6 +16,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kUnknownAddressCode = "-9023";
+constexpr std::string_view kTooOldCode = "-9015";
 
 Result<TimelineRequest> PayoutOf(const ClusterFacts& cluster,
                                  const CustodyRecord::Withdrawal& paid) {
@@ -118,6 +119,20 @@ Status RepairDeposit(const TimelineClient& client, const std::string& cluster,
                               DepositParameters(deposit).Add("accountId", deposit.account));
 }
 
+// Returns the cluster's refusal, which it also adds to `unrepaired`; empty: there was none.
+Result<std::string> TryRepair(const TimelineClient& client, const ClusterFacts& cluster,
+                              const CustodyRecord::Deposit& deposit,
+                              std::vector<std::string>& unrepaired) {
+  const Status status = RepairDeposit(client, cluster.name, deposit);
+  if (status.code() == StatusCode::kInvalidArgument) {
+    unrepaired.push_back(fmt::format("deposit {} of {} {}: {}", deposit.id, deposit.amount,
+                                     deposit.asset, status.message()));
+  } else if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  return status.message();
+}
+
 }  // namespace
 
 Result<PaymentComparison> ComparePayments(const TimelineClient& client, const ClusterFacts& cluster,
@@ -132,7 +147,7 @@ Result<PaymentComparison> ComparePayments(const TimelineClient& client, const Cl
     const std::uint8_t state = receipts[i].state;
     if (deposit.is_reversed) {
       if (state != sbe::PaymentState::NONE && state != sbe::PaymentState::REVERSED) {
-        result.deposits.push_back(deposit);
+        result.reversals.push_back(deposit);
         result.differences.push_back(fmt::format("{} must reverse deposit {} of {} {}",
                                                  cluster.name, deposit.id, deposit.amount,
                                                  deposit.asset));
@@ -152,7 +167,7 @@ Result<PaymentComparison> ComparePayments(const TimelineClient& client, const Cl
 Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterFacts& cluster,
                                     const PaymentComparison& comparison) {
   for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
-    if (deposit.address.empty() || deposit.account == 0 || deposit.is_reversed) {
+    if (deposit.address.empty() || deposit.account == 0) {
       continue;
     }
     const Status status = ReportByAddress(client, cluster.name, deposit);
@@ -167,20 +182,37 @@ Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterF
 }
 
 Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
-                      const PaymentComparison& comparison, std::vector<std::string>& unrepaired) {
+                      PaymentComparison& comparison, std::vector<std::string>& unrepaired) {
+  std::vector<CustodyRecord::Deposit> tried;
   for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
-    Status status = RepairDeposit(client, cluster.name, deposit);
-    if (status.code() == StatusCode::kInvalidArgument) {
-      unrepaired.push_back(fmt::format("deposit {} of {} {}: {}", deposit.id, deposit.amount,
-                                       deposit.asset, status.message()));
-    } else if (!status.ok()) {
-      return status;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto refusal, TryRepair(client, cluster, deposit, unrepaired));
+    // The books include a deposit whose time lies before a cutoff or an expired receipt.
+    if (deposit.time_ms == 0 || !refusal.contains(kTooOldCode)) {
+      tried.push_back(deposit);
+    }
+  }
+  std::vector<std::string> ids(tried.size());
+  std::ranges::transform(tried, ids.begin(), &CustodyRecord::Deposit::id);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto receipts, client.Receipts(cluster.name, "deposits", ids));
+  for (std::size_t i = 0; i < tried.size(); ++i) {
+    if (receipts[i].state != sbe::PaymentState::CONFIRMED) {
+      comparison.pending.push_back(tried[i]);
     }
   }
   for (const auto& [id, transaction] : comparison.parked) {
     if (!transaction.empty()) {
       LOCKSTEP_RETURN_IF_ERROR(client.PostToCustody(cluster.name, "withdrawal/confirm",
                                                     ParkedClaim(id).Add("txId", transaction)));
+    }
+  }
+  return Status::Ok();
+}
+
+Status RepeatReversals(const TimelineClient& client, const ClusterFacts& cluster,
+                       const PaymentComparison& comparison, std::vector<std::string>& unrepaired) {
+  for (const CustodyRecord::Deposit& deposit : comparison.reversals) {
+    if (const auto refusal = TryRepair(client, cluster, deposit, unrepaired); !refusal) {
+      return refusal.error();
     }
   }
   return Status::Ok();

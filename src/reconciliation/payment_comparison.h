@@ -17,8 +17,9 @@ namespace lockstep {
 struct PaymentComparison {
   std::vector<std::string> differences;
   bool needs_timeline = false;  // the cluster has lost a payment, and has not noticed
-  std::vector<CustodyRecord::Deposit> deposits;  // to credit, or to reverse
-  std::vector<CustodyRecord::Deposit> pending;   // in the holdings, but not in the books yet
+  std::vector<CustodyRecord::Deposit> deposits;  // to credit
+  std::vector<CustodyRecord::Deposit> reversals;
+  std::vector<CustodyRecord::Deposit> pending;  // in the holdings, but not in the books yet
   // The withdrawals that a timeline parks, each with its transaction; empty: it was not paid.
   std::map<std::uint64_t, std::string> parked;
   std::vector<TimelineRequest> payouts;
@@ -35,11 +36,16 @@ struct PaymentComparison {
                                                   const ClusterFacts& cluster,
                                                   const PaymentComparison& comparison);
 
-// Books the record's payments, except `payouts`. Requires a held cluster that needs no timeline.
-// Adds the refused deposits to `unrepaired`.
+// Books the record's payments, except `payouts` and `reversals`. Requires a held cluster that needs
+// no timeline. Adds the refused deposits to `unrepaired`, and those still uncredited to `pending`.
 [[nodiscard]] Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
-                                    const PaymentComparison& comparison,
+                                    PaymentComparison& comparison,
                                     std::vector<std::string>& unrepaired);
+
+// Call after all other debits: a reversal freezes a customer only if the funds are gone by then.
+[[nodiscard]] Status RepeatReversals(const TimelineClient& client, const ClusterFacts& cluster,
+                                     const PaymentComparison& comparison,
+                                     std::vector<std::string>& unrepaired);
 
 // Refunds the parked withdrawals that the record lacks.
 [[nodiscard]] Status RefundUnpaid(const TimelineClient& client, const ClusterFacts& cluster,

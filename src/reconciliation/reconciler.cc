@@ -151,6 +151,11 @@ class MoneyReconciler {
       LOCKSTEP_RETURN_IF_ERROR(Read());
     }
     LOCKSTEP_RETURN_IF_ERROR(RepairClusters());
+    if (!payments_.reversals.empty()) {
+      LOCKSTEP_RETURN_IF_ERROR(
+          RepeatReversals(client_, Custodian(), payments_, report_.unrepaired));
+      LOCKSTEP_RETURN_IF_ERROR(Read());
+    }
     if (options_.custody) {
       LOCKSTEP_RETURN_IF_ERROR(
           CheckHoldings(facts_, Custodian(), *options_.custody, payments_.pending));

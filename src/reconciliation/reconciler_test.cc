@@ -468,6 +468,54 @@ TEST_F(ReconcilerTest, ALostReversalIsRepeatedAndAHeldDepositHidesNothing) {
   EXPECT_EQ(Holds(2), 1'000);
 }
 
+TEST_F(ReconcilerTest, AHeldDepositThatALostTimelineHasPaidOutIsNotPaidAgain) {
+  Open();
+  OfferWithdrawals();
+  A().Send("set_network_rules asset=2 network=N withdrawal_step=1 deposit_enabled=0");
+  A().Send("credit_deposit asset=2 network=N target=1 amount=500 external_id=held");
+  A().Restore(A().BackUp());
+  options_.custody = CustodyRecord{.withdrawals = {{2, 1, "A2", "1400", "t2"}}};
+  EXPECT_EQ(Reconcile().shortfalls.at(0).amount, 400);
+  A().Send("approve_deposit external_id=held");
+  EXPECT_EQ(Holds(1), 100);
+  EXPECT_THAT(Reconcile().shortfalls, IsEmpty());
+}
+
+TEST_F(ReconcilerTest, ALostReversalOfFundsThatWerePaidOutFreezesTheCustomer) {
+  Open();
+  OfferWithdrawals();
+  A().Send("credit_deposit asset=2 network=N target=1 amount=500 external_id=lost");
+  A().Restore(A().BackUp());
+  options_.custody = CustodyRecord{.withdrawals = {{2, 1, "A2", "1400", "t2"}},
+                                   .deposits = {{.id = "lost",
+                                                 .asset = "A2",
+                                                 .network = "N",
+                                                 .amount = "500",
+                                                 .account = 1,
+                                                 .is_reversed = true}}};
+  Reconcile();
+  EXPECT_THAT(A().Send("new account=1 symbol=1 sell limit price=1 qty=200 gtc"),
+              HasSubstr("account_disabled"));
+}
+
+TEST_F(ReconcilerTest, ARepairedDepositThatIsHeldOrRefusedHidesNothing) {
+  Open();
+  OfferWithdrawals();
+  A().Send("set_network_rules asset=2 network=N withdrawal_step=1 deposit_enabled=0");
+  A().Send("set_deposit_cutoff target=3 arrival=5");
+  A().Restore(A().BackUp());
+  const auto deposit = [](const char* id, std::uint64_t account, std::int64_t time_ms) {
+    CustodyRecord::Deposit one{
+        .id = id, .asset = "A2", .network = "N", .amount = "7", .account = account};
+    one.time_ms = time_ms;
+    return one;
+  };
+  options_.custody = CustodyRecord{
+      .deposits = {deposit("held", 2, 0), deposit("undated", 3, 0), deposit("imported", 3, 5'000)},
+      .holdings = {{"A2", "3000"}}};
+  EXPECT_THAT(TryReconcile(true).error().message(), HasSubstr("holds 14 A2 less"));
+}
+
 TEST_F(ReconcilerTest, UndatedDepositsLeaveRoomForOtherPayments) {
   Open();
   OfferWithdrawals();

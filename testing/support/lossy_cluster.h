@@ -96,7 +96,8 @@ class LossyCluster {
     const std::string events =
         Send(path == kTimelinePath ? StepOf(fields) : PaymentOf(path, fields));
     if (!Events<sbe::Reject>().empty()) {
-      return Error(StatusCode::kInvalidArgument, query + ": " + events);
+      return Error(StatusCode::kInvalidArgument,
+                   query + ": " + events + (events.contains("number_forgotten") ? " -9015" : ""));
     }
     const auto reports = Events<sbe::TimelineReport>();
     return "{\"result\":" + std::to_string(reports.empty() ? 0 : reports[0].result()) + "}";
@@ -167,6 +168,7 @@ class LossyCluster {
                                       {"network", "network"},
                                       {"amount", "amount"},
                                       {"address", "address"},
+                                      {"arrivalSeconds", "arrived"},
                                       {"accountId", "target"}});
   }
 
