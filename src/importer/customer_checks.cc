@@ -15,11 +15,7 @@
 #include "base/limits.h"
 #include "base/os/text_encoding.h"
 #include "base/strings.h"
-#include "gateway/api/parameter_reader.h"
-#include "gateway/api/parameters.h"
-#include "gateway/ledger/address_patterns.h"
 #include "importer/import_checks.h"
-#include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
@@ -64,25 +60,6 @@ std::string JoiningId(const ImportFile& file, const ImportFile::Row& row) {
   return IsIntegerWithPoint(id) ? id.substr(0, id.size() - 2) : id;
 }
 
-// A spreadsheet keeps 15 digits of a number, and writes zeros for the rest. One long number with
-// other digits there shows that the file was never in a spreadsheet.
-void CheckLongNumbers(ImportFile& file, std::string_view column) {
-  constexpr std::size_t kKeptDigits = 15;
-  std::vector<const ImportFile::Row*> rounded;
-  for (const ImportFile::Row& row : file.table().rows) {
-    const std::string& text = file.Field(row, column);
-    if (text.size() > kKeptDigits && std::ranges::all_of(text, IsDigit)) {
-      if (text.find_first_not_of('0', kKeptDigits) != std::string::npos) {
-        return;
-      }
-      rounded.push_back(&row);
-    }
-  }
-  for (const ImportFile::Row* row : rounded) {
-    file.AddError(*row, column, "looks rounded to the 15 digits that a spreadsheet keeps");
-  }
-}
-
 class CustomerChecks {
  public:
   CustomerChecks(ImportFiles& files, const ExchangeFacts& facts, const PlannedListings& listings,
@@ -103,9 +80,6 @@ class CustomerChecks {
         CheckAddress(files_.addresses, row);
       }
     }
-    CheckLongNumbers(files_.users, "user");
-    CheckLongNumbers(files_.addresses, "address");
-    CheckLongNumbers(files_.addresses, "tag");
     CheckPools();
     return std::move(planned_);
   }
@@ -197,29 +171,6 @@ class CustomerChecks {
   }
 
   // ---- balances ----
-
-  static std::optional<std::int64_t> UnitsOf(ImportFile& file, const Row& row,
-                                             std::string_view column, const AssetInfo& asset) {
-    const auto decimal = file.Decimal(row, column, asset.scale);
-    if (!decimal) {
-      return std::nullopt;
-    }
-    std::int64_t units = 0;
-    const DecimalError error = ParseDecimal(*decimal, asset.scale, units);
-    if (decimal->starts_with('-')) {
-      file.AddError(row, column, "is below 0");
-    } else if (error == DecimalError::kTooPrecise) {
-      file.AddError(row, column,
-                    fmt::format("has more than {}'s {} decimals", asset.name, asset.scale));
-    } else if (error != DecimalError::kNone || units > limits::kMaxAmount) {
-      file.AddError(row, column,
-                    fmt::format("is above {}'s ceiling of {}", asset.name,
-                                AmountText(limits::kMaxAmount, asset.scale)));
-    } else {
-      return units;
-    }
-    return std::nullopt;
-  }
 
   // Open orders do not move, so their funds become free.
   static std::optional<std::int64_t> BalanceOf(ImportFile& file, const Row& row,
@@ -319,24 +270,27 @@ class CustomerChecks {
     }
   }
 
-  // A customer who was renamed in the files would otherwise be credited twice.
+  // A customer who was renamed in the files, or whose user is lost, would be credited twice.
   void ReportUnlisted(ImportFile& file, const OpeningAmounts& unlisted) const {
-    if (unlisted.empty() || files_.users.is_unreadable()) {
+    if (files_.users.is_unreadable()) {
       return;
     }
     std::unordered_map<std::uint64_t, std::string_view> names;
     for (const auto& [name, user] : facts_.users) {
       names.emplace(user.account, name);
     }
-    for (const auto& [key, units] : unlisted) {
+    for (const auto& [key, units] : facts_.credited_by_all) {
       const auto& [account, asset] = key;
+      const auto name = names.find(account);
+      if (name != names.end() && !unlisted.contains(key)) {
+        continue;
+      }
       const std::string credit = "an earlier run has credited " +
                                  AmountText(units, listings_.assets.at(asset).scale) + " " + asset;
-      const auto name = names.find(account);
       file.AddError(0,
                     name == names.end()
                         ? fmt::format("{} to account {}, whose user the Auth service has lost. A "
-                                      "new import would credit it twice: see `auth user attach`",
+                                      "new import could credit it twice: restore that store",
                                       credit, account)
                         : fmt::format("{} to {}, but the row is gone. Put it back, or give other "
                                       "customers their own --name",
@@ -379,14 +333,6 @@ class CustomerChecks {
     return false;
   }
 
-  // Returns empty if the address follows its network's patterns.
-  [[nodiscard]] std::string ProblemOfAddress(const PaymentAddress& address) const {
-    Parameters none;
-    ParameterReader reader(none, no_reference_);
-    CheckPatterns(reader, facts_.networks.at(std::string(address.network.view())), address);
-    return reader.failed() ? reader.error()->message : "";
-  }
-
   void CheckAddress(ImportFile& file, const Row& row) {
     const auto user = UserOf(file, row);
     const auto network = NetworkOf(file, row);
@@ -399,7 +345,8 @@ class CustomerChecks {
     const PaymentAddress address{.network = {*network},
                                  .address = {file.Field(row, "address")},
                                  .tag = {file.Field(row, "tag")}};
-    if (const auto problem = ProblemOfAddress(address); !problem.empty()) {
+    if (const auto problem = ProblemOfAddress(facts_.networks.at(*network), address);
+        !problem.empty()) {
       return file.AddError(row.line, problem);
     }
     const auto use = tag_uses_
@@ -449,8 +396,11 @@ class CustomerChecks {
     const ClusterRoom& room = facts_.clusters.at(facts_.home).room;
     CheckImportRoom(files_.balances.path().empty() ? files_.addresses : files_.balances,
                     users_with_rows_.size(), room.accounts, "accounts", kSetting);
-    // The plan takes a receipt too.
-    CheckImportRoom(files_.balances, planned_.new_balances + (planned_.new_balances == 0 ? 0 : 1),
+    // The plan and each user's cutoff take a receipt too.
+    const std::size_t cutoffs =
+        facts_.credited.empty() ? facts_.users.size() + planned_.new_users : planned_.new_users;
+    CheckImportRoom(files_.balances,
+                    planned_.new_balances == 0 ? 0 : planned_.new_balances + cutoffs + 1,
                     room.receipts, "receipts", kSetting);
     CheckImportRoom(files_.addresses, unknown_addresses_, room.addresses, "addresses", kSetting);
   }
@@ -459,7 +409,6 @@ class CustomerChecks {
   const ExchangeFacts& facts_;
   const PlannedListings& listings_;
   const std::string& import_name_;
-  ReferenceData no_reference_;
   PlannedCustomers planned_;
   Lines user_lines_;
   Lines id_lines_;

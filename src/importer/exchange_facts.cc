@@ -203,20 +203,25 @@ Status ReadCustomers(const ImportVenue& venue, const ImportOptions& options, Exc
   }
   LOCKSTEP_RETURN_IF_ERROR(ReadKnownUsers(venue, facts));
   LOCKSTEP_ASSIGN_OR_RETURN(facts.credited, ReadCredited(venue, options.name, facts));
+  if (!options.balances.empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(facts.credited_by_all, ReadCredited(venue, "", facts));
+  }
   return options.addresses.empty() ? Status::Ok() : ReadKnownAddresses(venue, facts);
 }
 
 Result<OpeningAmounts> ReadCredited(const ImportVenue& venue, const std::string& name,
                                     const ExchangeFacts& facts) {
   OpeningAmounts credited;
-  LOCKSTEP_RETURN_IF_ERROR(
-      FetchRows(venue, OnCluster(facts.home).Add("what", "BALANCES").Add("name", name), "balances",
-                [&](JsonReader& row) {
-                  const auto [asset, units] = FundsOfRow(row, facts);
-                  if (facts.assets.contains(asset)) {  // unless another run has just created it
-                    credited[{static_cast<std::uint64_t>(row.Number("accountId")), asset}] = units;
-                  }
-                }));
+  RestParameters parameters = OnCluster(facts.home).Add("what", "BALANCES");
+  if (!name.empty()) {
+    parameters.Add("name", name);
+  }
+  LOCKSTEP_RETURN_IF_ERROR(FetchRows(venue, parameters, "balances", [&](JsonReader& row) {
+    const auto [asset, units] = FundsOfRow(row, facts);
+    if (facts.assets.contains(asset)) {  // unless another run has just created it
+      credited[{static_cast<std::uint64_t>(row.Number("accountId")), asset}] = units;
+    }
+  }));
   return credited;
 }
 

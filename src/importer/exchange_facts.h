@@ -51,6 +51,7 @@ struct ExchangeFacts {
   KnownUsers users = {};
   std::optional<std::int64_t> user_room = {};
   OpeningAmounts credited = {};  // by this import
+  OpeningAmounts credited_by_all = {};
   std::map<std::string, NetworkRules::OfAddresses> networks = {};
   std::unordered_map<std::string, std::uint64_t> address_owners = {};  // by KeyOfAddress; 0: unused
 };
@@ -63,6 +64,7 @@ struct ExchangeFacts {
 // Sets the other members, if the options name a file that needs them.
 [[nodiscard]] Status ReadCustomers(const ImportVenue& venue, const ImportOptions& options,
                                    ExchangeFacts& facts);
+// An empty `name` stands for all imports.
 [[nodiscard]] Result<OpeningAmounts> ReadCredited(const ImportVenue& venue, const std::string& name,
                                                   const ExchangeFacts& facts);
 // Adds the users of a response from /auth/v1/import. Returns the last name; empty: there is none.

@@ -2,7 +2,45 @@
 
 #include <fmt/format.h>
 
+#include "base/limits.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/ledger/address_patterns.h"
+#include "protocol/decimal.h"
+
 namespace lockstep {
+
+std::optional<std::int64_t> UnitsOf(ImportFile& file, const ImportFile::Row& row,
+                                    std::string_view column, const AssetInfo& asset) {
+  const auto decimal = file.Decimal(row, column, asset.scale);
+  if (!decimal) {
+    return std::nullopt;
+  }
+  std::int64_t units = 0;
+  const DecimalError error = ParseDecimal(*decimal, asset.scale, units);
+  if (decimal->starts_with('-')) {
+    file.AddError(row, column, "is below 0");
+  } else if (error == DecimalError::kTooPrecise) {
+    file.AddError(row, column,
+                  fmt::format("has more than {}'s {} decimals", asset.name, asset.scale));
+  } else if (error != DecimalError::kNone || units > limits::kMaxAmount) {
+    file.AddError(row, column,
+                  fmt::format("is above {}'s ceiling of {}", asset.name,
+                              AmountText(limits::kMaxAmount, asset.scale)));
+  } else {
+    return units;
+  }
+  return std::nullopt;
+}
+
+std::string ProblemOfAddress(const NetworkRules::OfAddresses& rules,
+                             const PaymentAddress& address) {
+  static const ReferenceData no_reference;
+  Parameters none;
+  ParameterReader reader(none, no_reference);
+  CheckPatterns(reader, rules, address);
+  return reader.failed() ? reader.error()->message : "";
+}
 
 std::string AssetNameOf(const std::string& field, const ExchangeFacts& facts) {
   const std::string name = UpperCaseName(field);

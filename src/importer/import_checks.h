@@ -8,7 +8,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -66,7 +68,16 @@ struct PlannedCustomers {
 [[nodiscard]] PlannedCustomers CheckCustomers(ImportFiles& files, const ExchangeFacts& facts,
                                               const PlannedListings& listings,
                                               const std::string& import_name);
+// Looks for what an export or a spreadsheet may have lost, although every row is valid.
+void CheckForLosses(ImportFiles& files, const ExchangeFacts& facts, const PlannedListings& listings,
+                    const PlannedCustomers& customers, const ImportOptions& options);
 
+// Reads an amount from 0 to the asset's ceiling. Adds an error and returns nullopt otherwise.
+[[nodiscard]] std::optional<std::int64_t> UnitsOf(ImportFile& file, const ImportFile::Row& row,
+                                                  std::string_view column, const AssetInfo& asset);
+// Returns empty if the address follows its network's patterns.
+[[nodiscard]] std::string ProblemOfAddress(const NetworkRules::OfAddresses& rules,
+                                           const PaymentAddress& address);
 // Returns the current name of the asset in a field, in upper case.
 [[nodiscard]] std::string AssetNameOf(const std::string& field, const ExchangeFacts& facts);
 // Adds an error if `needed` exceeds `room`.

@@ -57,6 +57,10 @@ constexpr auto kBalanceColumns =
                                 {"locked", "frozen freeze reserved hold"}});
 constexpr auto kBalanceNumbers = std::to_array<std::string_view>({"amount", "locked"});
 
+constexpr auto kTotalColumns = std::to_array<NamedColumn>(
+    {{"asset", kAssetHeadings, true}, {"total", "sum amount balance", true}});
+constexpr auto kTotalNumbers = std::to_array<std::string_view>({"total"});
+
 constexpr auto kAddressColumns =
     std::to_array<NamedColumn>({{"user", kUserHeadings},
                                 {"userId", kUserIdHeadings},
@@ -157,7 +161,8 @@ ImportFiles::ImportFiles(const ImportOptions& options)
       markets(options.markets, kMarketColumns, kMarketNumbers, options.decimal_sign),
       users(options.users, kUserColumns, {}, options.decimal_sign),
       balances(options.balances, kBalanceColumns, kBalanceNumbers, options.decimal_sign),
-      addresses(options.addresses, kAddressColumns, {}, options.decimal_sign) {}
+      addresses(options.addresses, kAddressColumns, {}, options.decimal_sign),
+      totals(options.totals, kTotalColumns, kTotalNumbers, options.decimal_sign) {}
 
 std::string UpperCaseName(std::string_view text) {
   std::string upper(text);

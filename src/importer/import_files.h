@@ -64,7 +64,7 @@ struct ImportFiles {
   explicit ImportFiles(const ImportOptions& options);
 
   [[nodiscard]] std::vector<const ImportFile*> All() const {
-    return {&assets, &markets, &users, &balances, &addresses};
+    return {&assets, &markets, &users, &balances, &addresses, &totals};
   }
 
   ImportFile assets;
@@ -72,6 +72,7 @@ struct ImportFiles {
   ImportFile users;
   ImportFile balances;
   ImportFile addresses;
+  ImportFile totals;
 };
 
 [[nodiscard]] std::string UpperCaseName(std::string_view text);

@@ -28,6 +28,18 @@ Status CheckImportOptions(const ImportOptions& options) {
     return {StatusCode::kInvalidArgument,
             "name a file with --assets, --markets, --users, --balances or --addresses"};
   }
+  if (!options.balances.empty() && options.totals.empty() && !options.is_dry_run) {
+    return {
+        StatusCode::kInvalidArgument,
+        "--balances needs --totals: each asset's total from the old system's books, which shows "
+        "that no row and no decimal is lost"};
+  }
+  if (!(options.balances.empty() && options.addresses.empty()) && options.cutoff_s == 0 &&
+      !options.is_dry_run) {
+    return {StatusCode::kInvalidArgument,
+            "--balances and --addresses need --cutoff: the time up to which the old system has "
+            "credited deposits, so that none is credited again"};
+  }
   return Status::Ok();
 }
 
@@ -118,6 +130,7 @@ Status RunImport(const ImportOptions& options, const ImportVenue& venue,
   LOCKSTEP_RETURN_IF_ERROR(ReadCustomers(venue, options, facts));
   const PlannedListings listings = CheckListings(files, facts, venue);
   const PlannedCustomers customers = CheckCustomers(files, facts, listings, options.name);
+  CheckForLosses(files, facts, listings, customers, options);
   const std::size_t errors = ReportFileErrors(files, output);
   ReportImportPlan(files, listings, customers, output);
   if (errors != 0) {
@@ -140,8 +153,10 @@ Status RunImport(const ImportOptions& options, const ImportVenue& venue,
     output.report("dry run: the files have no errors, and nothing has changed");
     return Status::Ok();
   }
-  LOCKSTEP_RETURN_IF_ERROR(steps.AssignAddresses(customers));
+  LOCKSTEP_RETURN_IF_ERROR(steps.SetCutoffs());
   LOCKSTEP_RETURN_IF_ERROR(steps.CreditBalances(customers));
+  // Balances that wait for approval may be exported again, with the deposits that have arrived since.
+  LOCKSTEP_RETURN_IF_ERROR(steps.AssignAddresses(customers));
   output.report(options.balances.empty()
                     ? "the import is complete"
                     : "the import is complete: the exchange has credited exactly these totals");

@@ -22,11 +22,14 @@ struct ImportOptions {
   std::string users = {};
   std::string balances = {};
   std::string addresses = {};
+  std::string totals = {};
   std::string codes = {};  // receives the one-time codes
 
   std::string name = "import";  // the same in every run of one import
   std::optional<char> decimal_sign = {};
   std::uint32_t code_days = 30;
+  std::uint32_t cutoff_s = 0;  // of the deposits that the balances include; 0: not given
+  bool trusts_digits = false;
   bool renews_codes = false;
   bool is_dry_run = false;
 

@@ -173,6 +173,27 @@ Status ImportSteps::SendBatch(const char* path, const RestParameters& parameters
   }
 }
 
+Status ImportSteps::SetCutoffs() {
+  if (options_.cutoff_s == 0) {
+    return Status::Ok();
+  }
+  // Users without a balance have had deposits too.
+  std::vector<std::string> rows;
+  for (const auto& [name, user] : facts_.users) {
+    if (user.import_name == options_.name) {
+      rows.push_back(std::to_string(user.account));
+    }
+  }
+  std::uint64_t done = 0;
+  for (const ImportBatch& batch : SplitIntoBatches(rows, ';')) {
+    RestParameters parameters;
+    parameters.Add("rows", batch.text).Add("arrivalSeconds", options_.cutoff_s);
+    LOCKSTEP_RETURN_IF_ERROR(SendBatch("/admin/v1/import/cutoffs", parameters));
+    output_.progress("cutoffs", done += batch.rows, rows.size());
+  }
+  return Status::Ok();
+}
+
 Status ImportSteps::AssignAddresses(const PlannedCustomers& planned) {
   std::vector<std::string> rows;
   rows.reserve(planned.new_addresses.size());

@@ -23,6 +23,8 @@ class ImportSteps {
 
   [[nodiscard]] Status CreateListings(const PlannedListings& planned);
   [[nodiscard]] Status CreateUsers(const PlannedCustomers& planned, CodeFile& codes);
+  // Must come before the balances and the addresses, so that no old deposit can be credited.
+  [[nodiscard]] Status SetCutoffs();
   [[nodiscard]] Status AssignAddresses(const PlannedCustomers& planned);
   // Also fails while the plan waits for a second operator, or unless the exchange then has exactly
   // the file's balances.

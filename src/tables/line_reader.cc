@@ -48,6 +48,7 @@ Result<bool> LineReader::Next(std::string_view& line) {
       while (line.ends_with('\r')) {
         line.remove_suffix(1);
       }
+      lacks_final_break_ = found == nullptr;
       last_begin_ = begin_;
       begin_ = std::min(stop + 1, end_);
       ++line_number_;

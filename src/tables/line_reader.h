@@ -35,6 +35,8 @@ class LineReader {
   void Repeat();
 
   [[nodiscard]] std::uint64_t line_number() const { return line_number_; }
+  // Whether the file has ended within its last line, as a file that is cut off does.
+  [[nodiscard]] bool lacks_final_break() const { return lacks_final_break_; }
   [[nodiscard]] double Progress() const;
   // "path:line: what", for errors in the last line.
   [[nodiscard]] Status LineError(std::string_view what) const;
@@ -59,6 +61,7 @@ class LineReader {
   std::size_t last_begin_ = 0;  // start of the last returned line
   bool at_end_ = false;
   bool has_started_ = false;
+  bool lacks_final_break_ = false;
   char line_end_ = '\n';
   TextEncoding encoding_ = TextEncoding::kUtf8;
   std::string utf16_ = {};  // bytes read but not converted yet

@@ -102,6 +102,7 @@ class NamedTableReader {
       }
       if (!IsDecoration(line)) {
         LOCKSTEP_RETURN_IF_ERROR(ReadRecord(std::string(line)));
+        table_.may_be_cut_off = lines_.lacks_final_break();
       }
     }
   }

@@ -40,6 +40,7 @@ struct NamedTable {
   std::vector<std::string> other_headings = {};
   std::vector<Row> rows = {};
   std::vector<BadRow> bad_rows = {};
+  bool may_be_cut_off = false;  // no line break follows the last row
 };
 
 [[nodiscard]] bool IsSameHeading(std::string_view one, std::string_view other);

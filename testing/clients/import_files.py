@@ -1,16 +1,20 @@
 """The files of an import, and what the ledger must show after it."""
 
+import collections
 import csv
 import io
 import random
 from decimal import Decimal
 
+CUTOFF = "2020-01-01T00:00:00Z"
+
 
 def write_files(directory, **texts):
-    """Returns the options that name the files."""
+    """Returns the options that name the files, and last the cutoff of their balances."""
     for kind, text in texts.items():
         (directory / f"{kind}.csv").write_text(text)
-    return [part for kind in texts for part in (f"--{kind}", str(directory / f"{kind}.csv"))]
+    cutoff = ["--cutoff", CUTOFF] if "balances" in texts else []
+    return [part for kind in texts for part in (f"--{kind}", str(directory / f"{kind}.csv"))] + cutoff
 
 
 class Customers:
@@ -26,7 +30,11 @@ class Customers:
     def write(self, directory):
         rows = [f"{name},{asset},{amount:f}\n" for (name, asset), amount in self.balances.items()]
         self.draw.shuffle(rows)
+        totals = collections.Counter()
+        for (_, asset), amount in self.balances.items():
+            totals[asset] += amount
         return write_files(directory, users="user\n" + "".join(f"{name}\n" for name in self.names), balances="user,asset,amount\n" + "".join(rows),
+                           totals="asset,total\n" + "".join(f"{asset},{total:f}\n" for asset, total in totals.items()),
                            addresses="user,network,address\n" + "".join(f"{name},{self.network},{address}\n" for name, address in self.addresses.items()))
 
 

@@ -6,8 +6,10 @@ from decimal import Decimal
 
 import pytest
 import requests
+from customer_venue import send
 from exchange import LOCKSTEP, Exchange, wait_until
 from import_files import Customers, opening_rows, read_codes, write_files
+from opening_plan import leaf
 from rest import Rest, now_ms
 from test_openapi_auth import PASSWORD, totp
 
@@ -58,6 +60,7 @@ def test_a_dry_run_reports_every_error_with_its_line_and_an_import_with_errors_c
         users="user\nann\nANN\nstranger\nno name\n4.91701E+11\nben\n",
         balances='user,asset,amount\nann,USDT,2.10E+06\nann,BTC,"1,234"\nann,ETH,1,234\nben,BTC,0.123456789\nnobody,BTC,1\nben,X,1\nben,ETH,-1\n'
                  "ann,SHIB,30000000000\nben,SHIB,30000000000\nben,shib,1\nben,USDT,2.5\n",
+        totals="asset,total\nUSDT,2.5\nY,1\nusdt,2.5\n",
         addresses=f"user,network,address,tag\nann,ETH,0x{'ab' * 20},\nben,eth,0x{'AB' * 20},\nben,TRX,T1,\nann,ETH,0x1,\nben,ETH,0x2,1.23457E+11\nben,ETH,T2,\nben,ETH,0x1,7\n"
                   "ben,ETH,0x3,123.456.789\nben,ETH,0x4,#N/A\nann,ETH,0x5,1234567890123450000\n")
     expected = {"assets.csv:3": "scale 8", "assets.csv:4": "also on line 2", "assets.csv:5": "scale",
@@ -67,7 +70,7 @@ def test_a_dry_run_reports_every_error_with_its_line_and_an_import_with_errors_c
                 "balances.csv:6": "not among", "balances.csv:7": "neither", "balances.csv:8": "below 0", "balances.csv:11": "also on line 10",
                 "addresses.csv:3": "also on line 2", "addresses.csv:4": "no terms", "addresses.csv:5": "another address", "addresses.csv:6": "for a number",
                 "addresses.csv:7": "must match", "addresses.csv:8": "without a tag", "addresses.csv:9": "for a number", "addresses.csv:10": "missing value",
-                "addresses.csv:11": "15 digits"}
+                "addresses.csv:11": "15 digits", "totals.csv:3": "neither", "totals.csv:4": "also on line 2"}
     before = venue.admin("audit", "show"), venue.manage("log")
     for more in (["--dry-run"], []):
         output = venue.admin("import", *files, "--codes", tmp_path / "codes.csv", *more, code=2)
@@ -87,6 +90,7 @@ def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, 
         markets="pair;base;quote;tick_size;step_size;taker_fee\nADAUSDT;ada;usdt;0,0001;0,1;0,001\n",
         users='id,email,street\n7,Cleo@example.com,"1 Main St\ndan@example.com"\n8,+4917012345,NULL\n',
         balances=" member_id | currency | free | locked\n-----------+----------+------+-------\n 7 | ada | 1.250 | 0.5\n 8 | btc | 1e-08 | 0E-8\n 8 | eth | 0 | 0\n(3 rows)\n",
+        totals=" currency | sum\n----------+-----\n ada | 1.75\n btc | 0.00000001\n eth | 0\n(3 rows)\n",
         addresses="user_id,chain,address\n7.0,eth,0xCleo\n7,eth,0xCleo\n")
     command = ["import", *files, "--name", "db", "--codes", tmp_path / "codes.csv"]
     assert "not imported: street" in venue.admin(*command)
@@ -115,11 +119,55 @@ def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, 
     assert "stays as it is" in venue.admin(*command[:-1], tmp_path / "users.csv", code=2)
 
 
+WHOLE = {"users": "user\ngus\nhal\n", "balances": "user,asset,amount\ngus,USDT,10.125\nhal,BTC,2\n", "totals": "asset,total\nUSDT,10.125\nBTC,2\n",
+         "addresses": "user,network,address,tag\ngus,ETH,0xPool,00123\nhal,ETH,0xPool,45678\n"}
+
+
+@pytest.mark.parametrize("kind, whole, damaged, cause", [
+    ("balances", "hal,BTC,2\n", "", "add up to 0 BTC"), ("balances", "10.125", "10.13", "add up to 10.13 USDT"), ("totals", "BTC,2\n", "", "no total for it"),
+    ("addresses", "45678\n", "456", "cut off"), ("users", "hal\n", "hal", "cut off"), ("addresses", "00123", "123", "leading zeros")])
+def test_a_file_that_has_lost_something_is_refused(venue, tmp_path, kind, whole, damaged, cause):
+    command = ["import", "--name", "losses", "--dry-run"]
+    venue.admin(*command, *write_files(tmp_path, **WHOLE))
+    assert cause in venue.admin(*command, *write_files(tmp_path, **WHOLE | {kind: WHOLE[kind].replace(whole, damaged)}), code=2)
+
+
+def test_numbers_need_no_leading_zero_if_the_network_or_the_operator_says_so(venue, tmp_path):
+    venue.admin("custody", "terms", "USDT", "XRP", "--memo-regex", "[1-9][0-9]*")
+    for network, more in (("XRP", []), ("ETH", ["--trust-digits"])):
+        files = write_files(tmp_path, **WHOLE | {"addresses": f"user,network,address,tag\ngus,{network},0xPool,123\n"})
+        venue.admin("import", "--name", "losses", "--dry-run", *files, *more)
+
+
+def test_no_deposit_of_the_old_system_is_credited_again(venue, tmp_path):
+    texts = {"users": "user\nida\njon\n", "addresses": "user,network,address\nida,ETH,0xIda\njon,ETH,0xJon\n",
+             "balances": "user,asset,amount\nida,USDT,7\n", "totals": "asset,total\nUSDT,7\n"}
+
+    def run(*more, without="", code=0):
+        files = write_files(tmp_path, **texts)[:-2]
+        options = [part for pair in zip(files[::2], files[1::2], strict=True) if pair[0] not in without for part in pair]
+        return venue.admin("import", "--name", "old", "--codes", tmp_path / "codes.csv", *options, *more, code=code)
+
+    def report(name, *more, code=0):
+        return venue.admin("custody", "deposit", "USDT", "ETH", 7, "--id", name, "--address", f"0x{name}", *more, code=code)
+
+    cutoff = ("--cutoff", "2020-01-01T00:00:00Z")
+    assert "needs --totals" in run(*cutoff, without="--totals", code=2) and "need --cutoff" in run(code=2)
+    assert "with or after the balances" in run(*cutoff, without="--balances --totals", code=2)
+    assert all("--cutoff must be" in run("--cutoff", text, code=2) for text in ("yesterday", "2100-01-01T00:00:00Z"))
+    run("--cutoff", "2021-01-01T00:00:00Z")
+    # The second user has spent the deposit, and has no balance.
+    assert all("imported balance" in report(name, *more, code=1) for name in ("Ida", "Jon") for more in ([], ["--arrival", 1_577_836_801]))
+    run(*cutoff)
+    assert "-9015" in report("Ida", "--arrival", 1_577_836_800, code=1)
+    assert "CONFIRMED" in report("Ida", "--arrival", 1_577_836_801)
+
+
 def test_a_killed_import_is_repeated_with_other_files_and_credits_once(venue, tmp_path):
     customers = Customers(1200, ["BTC", "ETH", "USDT"], "ETH")
     options = ["--codes", tmp_path / "codes.csv"]
     first_codes = None
-    for step in ("users", "addresses", "balances"):
+    for step in ("users", "cutoffs", "balances", "addresses"):
         with venue.command("import", *customers.write(tmp_path), *options) as tool:
             any(line.startswith(f"import: {step}: ") for line in tool.stdout)
             tool.kill()
@@ -140,7 +188,7 @@ def test_a_killed_import_is_repeated_with_other_files_and_credits_once(venue, tm
 
 
 def test_support_resets_a_customer_but_no_operator(venue):
-    sam, rita = venue.hire("sam", "SUPPORT"), venue.hire("rita", "RISK")
+    sam, tom, rita = venue.hire("sam", "SUPPORT"), venue.hire("tom", "SUPPORT"), venue.hire("rita", "RISK")
     venue.auth("user", name="eve", password=PASSWORD)
     token = venue.auth("login", name="eve", password=PASSWORD)["accessToken"]
     venue.auth("authenticator", token, "PUT", code=totp(venue.auth("authenticator", token, password=PASSWORD)["secret"]))
@@ -155,10 +203,12 @@ def test_support_resets_a_customer_but_no_operator(venue):
     assert venue.auth("login", name="eve", password=PASSWORD)["code"] == -9103
     assert venue.auth("password", name="eve", oneTimeCode=first["oneTimeCode"], newPassword=PASSWORD + "!") == {}
     assert venue.auth("login", name="eve", password=PASSWORD + "!")["code"] == -9104
-    venue.admin("customer", "reset-authenticator", "eve", key=sam)
+    assert "Another operator" in venue.admin("customer", "reset-authenticator", "eve", key=sam, code=1)
+    venue.admin("customer", "reset-authenticator", "eve", key=tom)
+    assert "Another operator" in venue.admin("customer", "reset-password", "eve", key=tom, code=1)
     assert "accessToken" in venue.auth("login", name="eve", password=PASSWORD + "!")
     log = venue.manage("log")
-    assert any("RESET_AUTHENTICATOR" in line and sam["apiKey"] in line for line in log.splitlines()) and first["oneTimeCode"] not in log
+    assert any("RESET_AUTHENTICATOR" in line and tom["apiKey"] in line for line in log.splitlines()) and first["oneTimeCode"] not in log
 
 
 def test_a_second_operator_approves_exactly_these_balances(tmp_path):
@@ -167,7 +217,8 @@ def test_a_second_operator_approves_exactly_these_balances(tmp_path):
         olga, peter, sam = venue.hire("olga", "ADMIN"), venue.hire("peter", "ADMIN"), venue.hire("sam", "SUPPORT")
 
         def run(key, amount, *more, code=0):
-            return venue.admin("import", *write_files(tmp_path, users="user\nann\n", balances=f"user,asset,amount\nann,USDT,{amount}\n"), *more, key=key, code=code)
+            return venue.admin("import", *write_files(tmp_path, users="user\nann\n", balances=f"user,asset,amount\nann,USDT,{amount}\n",
+                                                      totals=f"asset,total\nUSDT,{amount}\n"), *more, key=key, code=code)
 
         assert "needs ADMIN" in run(sam, 5, "--codes", tmp_path / "codes.csv", code=1)
         for key, amount in ((olga, 5), (olga, 5), (peter, 6)):
@@ -177,5 +228,14 @@ def test_a_second_operator_approves_exactly_these_balances(tmp_path):
         run(peter, 5)
         assert opening_rows(venue.admin("ledger"), codes) == {("ann", "USDT"): 5}
         assert "IMPORT_BALANCES" in venue.admin("audit", "show")
+        assert "imported balance" in venue.admin("custody", "deposit", "USDT", "ETH", 1, "--id", "old", "--account", codes["ann"]["accountId"], key=olga, code=1)
+
+        # As after a loss of the Auth store, an opening balance has no user.
+        venue.admin("account", "create", 77)
+        batch = {"name": "lost", "rows": "77,USDT,1"}
+        for key in (olga, peter):
+            send(venue.address, key, "POST", "/admin/v1/import/approval", plan=leaf(*batch.values()))
+        assert send(venue.address, olga, "POST", "/admin/v1/import/balances", **batch).ok
+        assert "account 77, whose user the Auth service has lost" in run(peter, 5, code=2)
     finally:
         assert venue.stop() == 0

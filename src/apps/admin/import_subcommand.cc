@@ -17,8 +17,11 @@
 #include "apps/common/command_error.h"
 #include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
+#include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/strings.h"
+#include "base/time_units.h"
+#include "feeder/utc_time.h"
 #include "importer/import_job.h"
 #include "net/http_request.h"
 
@@ -29,6 +32,7 @@ struct ImportArguments {
   ImportOptions options;
   std::string auth;  // empty: the addresses in --http
   std::string decimal_sign;
+  std::string cutoff;
 };
 
 // Takes turns among a service's addresses until one gives a definite response. Every request of an
@@ -107,6 +111,15 @@ int RunImportCommand(const AdminArguments& arguments, ImportArguments given) {
   if (!given.decimal_sign.empty()) {
     given.options.decimal_sign = given.decimal_sign == "comma" ? ',' : '.';
   }
+  if (!given.cutoff.empty()) {
+    const std::int64_t cutoff_ns = ParseUtcTime(given.cutoff).value_or(0);
+    if (cutoff_ns < kNsPerSecond || cutoff_ns > SystemClock().WallNs() + kNsPerDay) {
+      return FailCommand(
+          "import", "--cutoff must be a time such as 2027-01-31T18:00:00Z, at most a day ahead",
+          kExitBadInput);
+    }
+    given.options.cutoff_s = static_cast<std::uint32_t>(cutoff_ns / kNsPerSecond);
+  }
   PatientClient exchange(arguments.http, arguments.keys);
   PatientClient auth(given.auth.empty() ? arguments.http : given.auth, arguments.keys);
   const auto found = exchange.FindVenue();
@@ -137,7 +150,13 @@ void AddImportCommand(const AdminBuilder& build) {
                      "Columns: symbol, baseAsset, quoteAsset, scales, filters and fees");
   CLI::Option* const users =
       command.add_option("--users", options.users, "Columns: user, [userId]");
-  command.add_option("--balances", options.balances, "Columns: user or userId, asset, amount");
+  CLI::Option* const balances =
+      command.add_option("--balances", options.balances, "Columns: user or userId, asset, amount");
+  command
+      .add_option("--totals", options.totals, "Columns: asset, total; from the old system's books")
+      ->needs(balances);
+  command.add_option("--cutoff", given->cutoff,
+                     "The balances include the deposits up to this UTC time");
   command.add_option("--addresses", options.addresses,
                      "Columns: user or userId, network, address, [tag]");
   CLI::Option* const codes =
@@ -149,6 +168,8 @@ void AddImportCommand(const AdminBuilder& build) {
       ->capture_default_str();
   command.add_option("--decimal-sign", given->decimal_sign, "Default: as the file's numbers show")
       ->check(CLI::IsMember({"point", "comma"}));
+  command.add_flag("--trust-digits", options.trusts_digits,
+                   "No spreadsheet has changed the numbers in names, addresses and tags");
   command.add_option("--code-days", options.code_days, "How long a one-time code is valid")
       ->check(CLI::Range(1, 365))
       ->capture_default_str();
