@@ -154,6 +154,25 @@ def test_a_migration_keeps_the_history_that_its_target_first_refuses(venue):
     assert orders("B") == before != []
 
 
+def test_a_restore_keeps_a_rename_and_a_debtors_freeze_and_reconcile_repeats_the_reversal(venue, tmp_path):
+    deposit = "USDT PLAY 50 --id lost --account 7"
+    venue.run("cluster custody A")
+    venue.await_map()
+    venue.run("asset create OLD --scale 8 --id 9")
+    venue.run("custody terms USDT PLAY")
+    venue.run(f"custody deposit {deposit}")
+    venue.transfer(120)
+    venue.back_up("A0")
+    venue.run("asset rename OLD NEW")
+    assert "shortfall=20" in venue.run(f"custody reverse {deposit}").stdout
+    wait_until(lambda: venue.ask("B", "GET", "account", accountId=7)["status"] == "DISABLED" and venue.admin("actions") == "none\n")
+    venue.restore("A0")
+    wait_until(lambda: venue.is_frozen(7) and "NEW" in {row["asset"] for row in venue.ask("A", "GET", "assets")})
+    (tmp_path / "record.csv").write_text("kind,id,account,asset,amount,txId,network\nreversed,lost,7,USDT,50,,PLAY\n")
+    venue.run(f"reconcile --apply --trust-file --custody {tmp_path}/record.csv")
+    assert venue.holds(7) == [0, 120] and [float(row["amount"]) for row in venue.ask("A", "GET", "custody/deposits")["shortfalls"]] == [20]
+
+
 def test_reconcile_names_a_market_that_the_map_lacks(venue):
     venue.ask("B", "POST", "symbol", symbol="LOSTUSDT", symbolId=77, baseAsset="BTC", quoteAsset="USDT", priceScale=2, quantityScale=5, cluster="B")
     advice = re.search(r"UNLISTED: .* lockstep admin (symbol place LOSTUSDT .*)", venue.run("reconcile").stdout)
