@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <initializer_list>
 #include <optional>
 #include <string_view>
 #include <unordered_set>
@@ -60,6 +61,20 @@ std::string JoiningId(const ImportFile& file, const ImportFile::Row& row) {
   return IsIntegerWithPoint(id) ? id.substr(0, id.size() - 2) : id;
 }
 
+// A freeze does not move, so a banned user would get a code and an active account.
+void CheckIsActive(ImportFile& file, const ImportFile::Row& row) {
+  const auto check = [&](std::string_view column, std::initializer_list<std::string_view> words) {
+    const std::string text = LowerCase(file.Field(row, column));
+    if (!text.empty() && std::ranges::count(words, text) == 0) {
+      file.AddError(row, column,
+                    "may mark a banned user, who would be active here. Empty the field once you "
+                    "have noted whose code to withhold");
+    }
+  };
+  check("status", {"active", "enabled", "normal"});
+  check("disabled", {"0", "f", "false", "n", "no"});
+}
+
 class CustomerChecks {
  public:
   CustomerChecks(ImportFiles& files, const ExchangeFacts& facts, const PlannedListings& listings,
@@ -69,6 +84,7 @@ class CustomerChecks {
   PlannedCustomers Run() {
     for (const Row& row : files_.users.table().rows) {
       CheckUser(files_.users, row);
+      CheckIsActive(files_.users, row);
     }
     CheckImportRoom(files_.users, planned_.new_users, facts_.user_room.value_or(INT64_MAX), "users",
                     "[auth] store_mib");

@@ -119,14 +119,15 @@ def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, 
     assert "stays as it is" in venue.admin(*command[:-1], tmp_path / "users.csv", code=2)
 
 
-WHOLE = {"users": "user\ngus\nhal\n", "balances": "user,asset,amount\ngus,USDT,10.125\nhal,BTC,2\n", "totals": "asset,total\nUSDT,10.125\nBTC,2\n",
+WHOLE = {"users": "user,state,blocked\ngus,Active,f\nhal\n", "balances": "user,asset,amount\ngus,USDT,10.125\nhal,BTC,2\n", "totals": "asset,total\nUSDT,10.125\nBTC,2\n",
          "addresses": "user,network,address,tag\ngus,ETH,0xPool,00123\nhal,ETH,0xPool,45678\n"}
 
 
 @pytest.mark.parametrize("kind, whole, damaged, cause", [
     ("balances", "hal,BTC,2\n", "", "add up to 0 BTC"), ("balances", "10.125", "10.13", "add up to 10.13 USDT"), ("totals", "BTC,2\n", "", "no total for it"),
-    ("addresses", "45678\n", "456", "cut off"), ("users", "hal\n", "hal", "cut off"), ("addresses", "00123", "123", "leading zeros")])
-def test_a_file_that_has_lost_something_is_refused(venue, tmp_path, kind, whole, damaged, cause):
+    ("addresses", "45678\n", "456", "cut off"), ("users", "hal\n", "hal", "cut off"), ("addresses", "00123", "123", "leading zeros"),
+    ("users", "Active,f\nhal", "banned,f\nhal", "banned user"), ("users", "Active,f\nhal", "Active,t\nhal", "banned user")])
+def test_a_file_that_has_lost_something_or_has_a_banned_user_is_refused(venue, tmp_path, kind, whole, damaged, cause):
     command = ["import", "--name", "losses", "--dry-run"]
     venue.admin(*command, *write_files(tmp_path, **WHOLE))
     assert cause in venue.admin(*command, *write_files(tmp_path, **WHOLE | {kind: WHOLE[kind].replace(whole, damaged)}), code=2)
