@@ -72,10 +72,11 @@ struct User {
   bool is_new = false;                 // imported, and has never had a password
   PasswordCode password_code = {};
   std::vector<std::string> reset_requests = {};  // ids of the last few, which must not run again
-  // The operator who last reset each credential, since the password was set on the Auth host.
+  // Setting the password on the Auth host clears these three. The first two name the operator who
+  // last reset each credential.
   std::string password_resetter = {};
   std::string totp_resetter = {};
-  bool has_used_code = false;  // since then, so the operator who issued the code may be the user
+  bool has_used_code = false;  // a one-time code, which its issuer has seen too
 };
 
 struct ApiKey {

@@ -16,6 +16,10 @@
 namespace lockstep {
 namespace {
 
+bool IsOnlyDigits(std::string_view text) {
+  return !text.empty() && std::ranges::all_of(text, IsDigit);
+}
+
 // A spreadsheet keeps 15 digits of a number, and writes zeros for the rest. One long number with
 // other digits there shows that the file was never in a spreadsheet.
 void CheckLongNumbers(ImportFile& file, std::string_view column) {
@@ -23,7 +27,7 @@ void CheckLongNumbers(ImportFile& file, std::string_view column) {
   std::vector<const ImportFile::Row*> rounded;
   for (const ImportFile::Row& row : file.table().rows) {
     const std::string& text = file.Field(row, column);
-    if (text.size() > kKeptDigits && std::ranges::all_of(text, IsDigit)) {
+    if (text.size() > kKeptDigits && IsOnlyDigits(text)) {
       if (text.find_first_not_of('0', kKeptDigits) != std::string::npos) {
         return;
       }
@@ -33,10 +37,6 @@ void CheckLongNumbers(ImportFile& file, std::string_view column) {
   for (const ImportFile::Row* row : rounded) {
     file.AddError(*row, column, "looks rounded to the 15 digits that a spreadsheet keeps");
   }
-}
-
-bool IsOnlyDigits(std::string_view text) {
-  return !text.empty() && std::ranges::all_of(text, IsDigit);
 }
 
 // Whether the network would also take the row with a 0 in front of this field.

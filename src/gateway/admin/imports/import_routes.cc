@@ -139,10 +139,7 @@ AdminAction MakeImportedAddresses(const ActionRequest& request, ParameterReader&
 AdminAction MakeDepositCutoffs(const ActionRequest& request, ParameterReader& reader,
                                const ReferenceData& reference) {
   static constexpr std::array<std::string_view, 1> kFields = {"accountId"};
-  const std::int64_t arrived_s = reader.Integer("arrivalSeconds").value_or(0);
-  if (arrived_s == 0 || !std::in_range<std::uint32_t>(arrived_s)) {
-    reader.Fail(ErrorKind::kInvalidParameter, "arrivalSeconds");
-  }
+  const std::int64_t arrived_s = MandatoryInteger(reader, "arrivalSeconds", 1, UINT32_MAX);
   const auto make = [&](ParameterReader& row, const RequestId& id) {
     const AccountId account = ReadAccountId(row);
     return AdminCommand::Of<sbe::SetDepositCutoff>(id, [&](auto& codec) {
