@@ -1869,7 +1869,7 @@ paths:
       summary: What an import needs to know (docs/import.md)
       parameters:
         - {name: what, in: query, description: 'Default: ROOM', schema: {type: string, enum: [ROOM, BALANCES, ADDRESSES]}}
-        - {name: name, in: query, description: 'Required for BALANCES: the import''s name', schema: {type: string, maxLength: 16}}
+        - {name: name, in: query, description: 'For BALANCES: the import''s name; default: all imports', schema: {type: string, maxLength: 16}}
         - {name: from, in: query, description: The previous page's `next`, schema: {type: integer, format: int64}}
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
