@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -145,13 +146,20 @@ class ClusterUpgradeTest : public ClusterSdkTest {
 TEST_F(ClusterUpgradeTest, RollingUpgradeUnderLoadAllowsRollbackUntilActivation) {
   StartLoad(kOrdersPerSecond);
   std::string followed;
-  const auto follow = LocalNode::Start(
-      CurrentBinary(),
-      {"cluster", "--node", cluster().http_address(0), "--keys", cluster().keys_path(), "upgrade",
-       "--follow"},
-      [&followed](std::int64_t, std::string_view line) { followed.append(line) += '\n'; });
+  std::atomic<bool> knows_members = false;
+  const auto follow = LocalNode::Start(CurrentBinary(),
+                                       {"cluster", "--node", cluster().http_address(0), "--keys",
+                                        cluster().keys_path(), "upgrade", "--follow"},
+                                       [&](std::int64_t, std::string_view line) {
+                                         followed.append(line) += '\n';
+                                         knows_members =
+                                             knows_members || line.starts_with("Next: ");
+                                       });
   ASSERT_TRUE(follow) << follow.error().message();
+  // The command learns the members from node 0, which may be the first to stop.
+  ASSERT_TRUE(Await([&] { return knows_members.load(); }));
   const int first = AwaitNextToReplace();
+  ASSERT_GE(first, 0);
   Replace(first, CurrentBinary());
   ASSERT_FALSE(HasFailure());
   Replace(first, released());
@@ -159,6 +167,7 @@ TEST_F(ClusterUpgradeTest, RollingUpgradeUnderLoadAllowsRollbackUntilActivation)
   for (int replaced = 0; replaced < kNodes; ++replaced) {
     // The last old node leads until `--follow` makes it step down.
     const int member = AwaitNextToReplace();
+    ASSERT_GE(member, 0) << ((*follow)->is_running() ? "--follow is waiting" : followed);
     if (replaced == kNodes - 1) {
       ExpectNoActivationBecauseOf(member);
     }
