@@ -412,6 +412,14 @@ groups:
           summary: "An action that was queued {{ $value | humanizeDuration }} ago has not reached every cluster: a frozen account may still trade there."
           runbook: "`lockstep admin actions` names the cluster and its response. Start that cluster, or give the Coordinator a valid ADMIN key."
           docs: docs/clusters.md#actions-on-all-clusters
+      - alert: LockstepTermsDiffer
+        expr: lockstep_unequal_terms > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} fees, limits or freezes of customers differ between the clusters."
+          runbook: "The Coordinator's log names each under `terms`. Set the fee again, align [customers], or send the freeze to the Coordinator."
+          docs: docs/clusters.md#fees-limits-and-status
       - alert: LockstepMapEpochsDiffer
         expr: lockstep_map_differing_nodes > 0
         for: 2m

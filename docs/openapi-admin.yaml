@@ -1968,6 +1968,45 @@ paths:
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/terms:
+    get:
+      summary: For a Coordinator; a page of the fee tiers and account profiles, and this node's limits
+      parameters:
+        - {name: from, in: query, description: The previous page's `next`, schema: {type: integer, format: int64}}
+        - {name: revision, in: query, description: 'If this is still the revision, the page has no terms', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Terms'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    post:
+      summary: For a Coordinator; take over other clusters' terms, unless this cluster has newer ones
+      parameters:
+        - {name: terms, in: query, required: true, description: 'Up to 200 terms, in the form of the list', schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/overview:
     get:
       summary: An account's balances, open orders, futures wallet and positions
@@ -2850,6 +2889,20 @@ components:
         audit: {type: integer, format: int64}
         plan: {type: string}
         rows: {type: integer}
+    Terms:
+      type: object
+      additionalProperties: false
+      required: [terms, limits, marketMakers]
+      properties:
+        revision: {type: integer, format: int64, description: Only on the first page}
+        terms: {type: string, description: 'Separated by semicolons; each is kind,subject,changedNs,amount,makerFeePpm,takerFeePpm,asset'}
+        limits:
+          type: array
+          items: {type: object, additionalProperties: false, properties: {name: {type: string}, value: {type: integer, format: int64}}}
+        marketMakers:
+          type: array
+          items: {type: object, additionalProperties: false, properties: {accountId: {type: integer, format: int64}, factor: {type: integer}}}
+        next: {type: integer, format: int64}
     ImportState:
       type: object
       additionalProperties: false

@@ -185,6 +185,16 @@
       <validValue name="FUTURES_FEES">4</validValue>
       <validValue name="NO_FUTURES_FEES">5</validValue>
     </enum>
+    <enum name="TermKind" encodingType="uint8" description="What a CopyTerm or a TermRow is about. VOLUME and the later values occur only in rows">
+      <validValue name="NONE">0</validValue>
+      <validValue name="FEES">1</validValue>
+      <validValue name="FUTURES_FEES">2</validValue>
+      <validValue name="TRADE_GROUP">3</validValue>
+      <validValue name="TIER">4</validValue>
+      <validValue name="OTHER_VOLUME">5</validValue>
+      <validValue name="VOLUME">6</validValue>
+      <validValue name="REVISION">7</validValue>
+    </enum>
     <enum name="CancelReplaceMode" encodingType="uint8">
       <validValue name="STOP_ON_FAILURE">0</validValue>
       <validValue name="ALLOW_FAILURE">1</validValue>
@@ -743,6 +753,31 @@
     <field name="term" id="6" type="AccountTerm"/>
     <field name="reserved8" id="7" type="uint8"/>
     <field name="reserved16" id="8" type="uint16"/>
+  </sbe:message>
+  <sbe:message name="CopyTerm" id="99" description="Since rules 9. Takes over another cluster's fee tier, or a part of an account's profile, unless this cluster has a newer one">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="subject" id="2" type="uint64" description="An account, or the number of a tier"/>
+    <field name="changedNs" id="3" type="int64" description="When an operator set the term. 1: before rules 9"/>
+    <field name="amount" id="4" type="int64" description="A volume or a trade group; for fees, 1 if the account has them"/>
+    <field name="makerFeePpm" id="5" type="int32"/>
+    <field name="takerFeePpm" id="6" type="int32"/>
+    <field name="asset" id="7" type="uint32" description="Of a volume"/>
+    <field name="kind" id="8" type="TermKind"/>
+    <field name="reserved8" id="9" type="uint8"/>
+    <field name="reserved16" id="10" type="uint16"/>
+  </sbe:message>
+  <sbe:message name="TermRow" id="78" description="The term in force after a CopyTerm, and a row of a TERMS query">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="subject" id="3" type="uint64" description="An account, or the number of a tier"/>
+    <field name="changedNs" id="4" type="int64" description="When an operator set the term. 1: before rules 9"/>
+    <field name="amount" id="5" type="int64" description="A volume or a trade group; for fees, 1 if the account has them"/>
+    <field name="makerFeePpm" id="6" type="int32"/>
+    <field name="takerFeePpm" id="7" type="int32"/>
+    <field name="asset" id="8" type="uint32" description="Of a volume"/>
+    <field name="kind" id="9" type="TermKind"/>
+    <field name="reserved8" id="10" type="uint8"/>
+    <field name="reserved16" id="11" type="uint16"/>
   </sbe:message>
   <sbe:message name="Tick" id="20" description="Advances the engine's clock. The sequencer logs it when next_deadline_ns is due">
     <field name="header" id="1" type="CommandHeader"/>

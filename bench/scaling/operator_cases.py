@@ -29,6 +29,8 @@ def markets(run: CaseRunner) -> None:
     run.venue.ask("admin", "POST /admin/v1/symbol", **spot, **PAIR)
     run.call("PUT /admin/v1/symbol/delisting", symbol=spot["symbol"], delistTime="NOW")
     run.call("PUT /admin/v1/fees/tier", tier=1, asset="USDT", volume=10**9 + new, makerFee="0.0008", takerFee="0.0009")
+    run.call("POST /admin/v1/terms", terms=f"TIER,2,{new},{10**10},700,800,USDT")
+    run.call("GET /admin/v1/terms")
     run.call("PUT /admin/v1/symbol/filters, a deep book", symbol="BTCUSDT", maxQty=new)
 
 

@@ -20,6 +20,7 @@
 #include "coordinator/map/map_survey.h"
 #include "coordinator/map/node_registry.h"
 #include "coordinator/migration_driver.h"
+#include "coordinator/terms_driver.h"
 #include "coordinator/transfer_driver.h"
 #include "gateway/admin/audit_reader.h"
 #include "gateway/admin/audited_actions.h"
@@ -92,7 +93,8 @@ class Coordinator::Impl final : public HttpHandler {
         operator_calls_(deps.clock, calls_, records_, deps.operator_key, deps.keys.hold()),
         witness_(deps.loop, deps.clock, operator_calls_),
         transfers_(deps.loop, operator_calls_, witness_),
-        migrations_(deps.loop, operator_calls_, keeper_),
+        terms_(deps.loop, operator_calls_),
+        migrations_(deps.loop, operator_calls_, keeper_, terms_),
         actions_({.clock = deps.clock,
                   .keys = deps.keys,
                   .audit = deps.audit,
@@ -141,6 +143,9 @@ class Coordinator::Impl final : public HttpHandler {
     metrics.AddGauge("lockstep_oldest_pending_action_seconds",
                      "Age of the oldest queued action that has not reached every cluster; 0: none",
                      {}, [this] { return action_driver_.OldestPendingSeconds(); });
+    metrics.AddGauge("lockstep_unequal_terms",
+                     "Fees, limits and freezes that differ between clusters until an operator acts",
+                     {}, [this] { return static_cast<double>(terms_.differences()); });
     metrics.AddGauge("lockstep_map_differing_nodes",
                      "Nodes whose partition map has another epoch than this Coordinator's", {},
                      [this] { return static_cast<double>(survey_.differing_nodes()); });
@@ -214,6 +219,7 @@ class Coordinator::Impl final : public HttpHandler {
   void Drive() {
     witness_.Follow(keeper_.map());
     transfers_.Follow(keeper_.map());
+    terms_.Follow(keeper_.map());
     migrations_.Follow(keeper_.map());
     action_driver_.Follow(keeper_.map());
     debtors_.Follow(keeper_.map());
@@ -433,6 +439,7 @@ class Coordinator::Impl final : public HttpHandler {
   OperatorCalls operator_calls_;
   ClusterWitness witness_;
   TransferDriver transfers_;
+  TermsDriver terms_;
   MigrationDriver migrations_;
   AuditedActions actions_;
   ActionDriver action_driver_;

@@ -61,8 +61,9 @@ std::string WithProgress(const std::string& definition, std::int64_t copied, boo
 
 }  // namespace
 
-MigrationDriver::MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper)
-    : calls_(calls), keeper_(keeper), copier_(std::random_device()()) {
+MigrationDriver::MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper,
+                                 TermsDriver& terms)
+    : calls_(calls), keeper_(keeper), terms_(terms), copier_(std::random_device()()) {
   if (calls_.MaySend()) {
     loop.Every(kInterval, [this] { Advance(); });
   }
@@ -162,9 +163,21 @@ bool MigrationDriver::IsAnotherCopierActive(const JobPtr& job) {
          (job->source.role == kFrozen ? kMaxIdlePollsWhileFrozen : kMaxIdlePolls);
 }
 
+void MigrationDriver::StartExport(const JobPtr& job) {
+  terms_.Prepare(job->migration.from, job->migration.to, [this, job](const Status& status) {
+    if (status.ok()) {
+      RunStep(job, job->migration.from, "EXPORT_AHEAD", [this, job] { End(job); });
+    } else if (status.code() == StatusCode::kUnavailable) {
+      Fail(job, status.message());
+    } else {
+      Abort(job, status.message());
+    }
+  });
+}
+
 void MigrationDriver::Copy(const JobPtr& job) {
   if (job->source.number < job->migration.number) {
-    return RunStep(job, job->migration.from, "EXPORT_AHEAD", [this, job] { End(job); });
+    return StartExport(job);
   }
   if (job->source.role != kLeaving && job->source.role != kFrozen) {
     return End(job);

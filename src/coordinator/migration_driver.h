@@ -22,6 +22,7 @@
 
 #include "coordinator/map/map_keeper.h"
 #include "coordinator/operator_calls.h"
+#include "coordinator/terms_driver.h"
 #include "net/io_thread.h"
 #include "protocol/text/migration_state.h"
 #include "routing/partition_map.h"
@@ -30,7 +31,7 @@ namespace lockstep {
 
 class MigrationDriver {
  public:
-  MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper);
+  MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper, TermsDriver& terms);
 
   // Call when the map has changed.
   void Follow(const PartitionMap& map);
@@ -74,6 +75,8 @@ class MigrationDriver {
   void Begin(const ListedMigration& migration, std::uint32_t symbol_id);
   void Decide(const JobPtr& job);
 
+  // Gives the target the customers' fees, then lets the source begin.
+  void StartExport(const JobPtr& job);
   // Runs one round: copies the changes since the last round, then freezes or opens the symbol.
   void Copy(const JobPtr& job);
   void CopyRest(const JobPtr& job, const Next& next);
@@ -106,6 +109,7 @@ class MigrationDriver {
 
   OperatorCalls& calls_;
   MapKeeper& keeper_;
+  TermsDriver& terms_;
   PartitionMap map_;
   std::set<std::string> in_progress_;  // symbols
   std::map<std::string, int> pauses_;  // by symbol: ticks left to wait

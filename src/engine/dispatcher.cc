@@ -24,6 +24,7 @@
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/request_outcome.h"
+#include "engine/terms/term_commands.h"
 #include "engine/timeline/timeline_commands.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
@@ -451,9 +452,11 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
     case sbe::SetAccountStatus::sbeTemplateId():
       return admin_.SetAccountStatus(command);
     case sbe::SetAccountTerms::sbeTemplateId():
-      return admin_.SetAccountTerms(command);
+      return TermCommands(parts_.state, parts_.current, parts_.events).SetAccountTerms(command);
+    case sbe::CopyTerm::sbeTemplateId():
+      return TermCommands(parts_.state, parts_.current, parts_.events).CopyTerm(command);
     case sbe::SetFeeTier::sbeTemplateId():
-      return admin_.SetFeeTier(command);
+      return TermCommands(parts_.state, parts_.current, parts_.events).SetFeeTier(command);
     case sbe::SetPoolSizes::sbeTemplateId():
       return admin_.SetPoolSizes(command);
     case sbe::ActivateRules::sbeTemplateId():

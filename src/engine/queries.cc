@@ -27,6 +27,7 @@
 #include "engine/state/migration_table.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/transfer_table.h"
+#include "engine/terms/term_commands.h"
 #include "engine/timeline/timeline_facts.h"
 #include "lockstep_sbe/BookAction.h"
 #include "protocol/entry.h"
@@ -113,6 +114,10 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
   if (context.account == 0 && OpeningCommands::Serves(kind)) {
     return OpeningCommands(parts_.state, parts_.current, parts_.events)
         .Query(kind, codec.getOrigClientOrderIdAsStringView(), after);
+  }
+  if (context.account == 0 && kind == kTerms) {
+    return TermCommands(parts_.state, parts_.current, parts_.events)
+        .Query(after, codec.orderId(), codec.symbol());
   }
   if (context.account == 0 && kind == kRisk) {
     return QueryRisk(parts_, after, codec.orderId());

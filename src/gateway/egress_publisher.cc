@@ -50,6 +50,7 @@
 #include "lockstep_sbe/SessionEvent.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/TermRow.h"
 #include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TimelineRow.h"
 #include "lockstep_sbe/TransferPair.h"
@@ -196,6 +197,7 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::OpenInterestRow::sbeTemplateId():
     case sbe::PositionsClosed::sbeTemplateId():
     case sbe::TimelineReport::sbeTemplateId():
+    case sbe::TermRow::sbeTemplateId():
     case sbe::TimelineRow::sbeTemplateId():
     case sbe::OpeningReport::sbeTemplateId():
       Hold(template_id, message);

@@ -129,7 +129,8 @@ void ExchangeProcess::MakeAdminGateway() {
                                        history_->Ask(driver_.applied_position(), std::move(query));
                                      },
                                  .timeline = &timeline_.keeper(),
-                                 .second_operator = config_.second_operator});
+                                 .second_operator = config_.second_operator,
+                                 .customers = config_.customers});
   revocations_ = std::make_unique<RevocationHandler>(
       RevocationHandler::Dependencies{.clock = log_clock_,
                                       .keys = keys_->store(),

@@ -27,6 +27,7 @@
 #include "lockstep_sbe/ClosePositions.h"
 #include "lockstep_sbe/CollectFunds.h"
 #include "lockstep_sbe/CommitRecords.h"
+#include "lockstep_sbe/CopyTerm.h"
 #include "lockstep_sbe/CreateAccount.h"
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
@@ -187,6 +188,8 @@ inline constexpr std::array kRows = {
     CommandRow(ShapeOf<sbe::SetAccountTerms>(0), kRulesOfAccountProfiles, kAdmin,
                {0, kPermissionAdmin}, kAdminMessage, kNoField,
                sbe::SetAccountTerms::targetAccountEncodingOffset(), kPasses),
+    CommandRow(ShapeOf<sbe::CopyTerm>(0), kRulesOfCommonTerms, kAdmin, {0, kPermissionAdmin},
+               kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::Tick>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::SetPoolSizes>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField,
                kPasses),

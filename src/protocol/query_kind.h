@@ -33,6 +33,8 @@ enum class QueryKind : std::uint8_t {
   kOpeningBalances = 23,  // of the import named in origClientOrderId; empty: of all
   kDepositAddresses = 24,
   kShortfalls = 25,  // as kUncredited, with only the shortfalls
+  // afterOrderId counts the accounts to skip, orderId is a known revision, and symbol the day.
+  kTerms = 30,
 };
 
 }  // namespace lockstep

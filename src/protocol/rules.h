@@ -94,6 +94,8 @@ inline constexpr std::uint32_t kRulesOfRecords = 9;         // CommitRecords
 inline constexpr std::uint32_t kRulesOfFairFutures = 9;
 // An account can have futures fee rates, and its spot rates never raise a contract's.
 inline constexpr std::uint32_t kRulesOfFuturesFees = 9;
+// Fee tiers and account profiles carry the time of their last change, and CopyTerm spreads them.
+inline constexpr std::uint32_t kRulesOfCommonTerms = 9;
 // The receipts of old payments expire once their table is half full.
 inline constexpr std::uint32_t kRulesOfExpiringReceipts = 9;
 // No earlier release can take over the data directory, so the audit log may have archives.

@@ -100,6 +100,8 @@ def walk_accounts(call):
     call("PUT", "fees/tier", tier=1, asset="USDT", volume=1_000_000, makerFee="0.0008", takerFee="0.0009")
     assert [tier["tier"] for tier in call("GET", "fees")] == [1]
     call("PUT", "fees/tier", 400, tier=10, asset="USDT", volume=0)
+    assert call("POST", "terms", terms=call("GET", "terms")["terms"])["rows"] > 1
+    call("POST", "terms", 400, terms="FEES,7")
 
 
 def walk_contracts(call):

@@ -526,6 +526,14 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepActionPending"}', value: 1}]}
 
+  - name: LockstepTermsDiffer
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_unequal_terms{instance="a"}', values: '0x9 1x11'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 12m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepTermsDiffer"}', value: 1}]}
+
   - name: LockstepMapEpochsDiffer
     interval: 1m
     input_series:

@@ -66,6 +66,7 @@ void ModelEngine::SetAccountProfile(std::span<const std::byte> command) {
   } else {
     return Reject(sbe::RejectReason::INVALID_DEFINITION);
   }
+  account->second.has_dated_terms = rules_ >= 9;
   ReportProfile(codec.targetAccount());
 }
 

@@ -177,6 +177,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   if (FamilyOf(id) == CommandFamily::kMigration ||  // the model does not implement §12
       id == sbe::CommitRecords::SBE_TEMPLATE_ID ||  // nor the records
       id == sbe::TimelineStep::SBE_TEMPLATE_ID ||   // nor timelines
+      id == sbe::CopyTerm::SBE_TEMPLATE_ID ||       // nor other clusters' terms
       (rules_ < 9 &&
        (id == sbe::RenameAsset::SBE_TEMPLATE_ID || id == sbe::DelistSymbol::SBE_TEMPLATE_ID)) ||
       (rules_ < RowOf(id).first_rules && FamilyOf(id) == CommandFamily::kCustody) ||

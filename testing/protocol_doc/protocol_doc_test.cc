@@ -27,13 +27,14 @@ const std::string kLayouts = testing_support::SourceDirectory() + "/docs/protoco
 const std::string kSchema = testing_support::SourceDirectory() + "/schema/lockstep.xml";
 // Messages that only occur in the log or in a ring, so clients never receive them.
 const std::set<std::string> kNotOnTheWire = {
-    "Tick",          "SetPoolSizes",    "ActivateRules", "RulesActivated",  "EntryHeader",
-    "BatchEnd",      "LeadershipTerm",  "TransferOut",   "TransferIn",      "TransferDone",
-    "TransferBack",  "TransferReport",  "FundsMissing",  "TransferRow",     "TransferPair",
-    "MoveSymbol",    "ImportChunk",     "ImportAhead",   "MoveReport",      "SymbolPart",
-    "MarginRow",     "OpenInterestRow", "TimelineStep",  "TimelineReport",  "TimelineRow",
-    "SessionStep",   "SessionEvent",    "CommitRecords", "ApproveOpening",  "CreditOpening",
-    "OpeningReport", "RenameAsset",     "DelistSymbol",  "SetDepositCutoff"};
+    "Tick",          "SetPoolSizes",    "ActivateRules", "RulesActivated",   "EntryHeader",
+    "BatchEnd",      "LeadershipTerm",  "TransferOut",   "TransferIn",       "TransferDone",
+    "TransferBack",  "TransferReport",  "FundsMissing",  "TransferRow",      "TransferPair",
+    "MoveSymbol",    "ImportChunk",     "ImportAhead",   "MoveReport",       "SymbolPart",
+    "MarginRow",     "OpenInterestRow", "TimelineStep",  "TimelineReport",   "TimelineRow",
+    "SessionStep",   "SessionEvent",    "CommitRecords", "ApproveOpening",   "CreditOpening",
+    "OpeningReport", "RenameAsset",     "DelistSymbol",  "SetDepositCutoff", "CopyTerm",
+    "TermRow"};
 // Only the HTTP gateways and history use these.
 const std::set<std::string> kCustodyMessages = {
     "SetCustodyTerms",       "AddDepositAddress", "AssignDepositAddress",

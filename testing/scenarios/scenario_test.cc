@@ -53,6 +53,12 @@ INSTANTIATE_TEST_SUITE_P(Files, ScenarioTest, ::testing::ValuesIn(Files()), [](c
   return name;
 });
 
+// The model knows only one cluster.
+TEST(ClusterScenarioTest, CopiedTerms) {
+  const Status status = PlayScenario(kDirectory, "engine_only/copied-terms.txt", MakeEngineMachine);
+  EXPECT_TRUE(status.ok()) << status.message();
+}
+
 // ---- coverage ----
 
 using enum sbe::RejectReason::Value;

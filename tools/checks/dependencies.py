@@ -77,7 +77,7 @@ LAYERS = {
     "net": "tls . client",
     "protocol": ". text|timeline",
     "engine": "config memory book accounts|custody|losses|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation "
-              "perpetual commands deposits listings migration timeline snapshot .",
+              "perpetual commands deposits listings terms migration timeline snapshot .",
     "sequencer": ". skip",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",
@@ -86,7 +86,7 @@ LAYERS = {
     "client": ". rest",
     "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
-    "gateway/admin": "witness|actions ceilings|imports .",
+    "gateway/admin": "witness|actions ceilings|imports|terms .",
     "auth_service": "credentials . operators http",
     "coordinator": "map|procedures .",
     "traffic": ". replay",

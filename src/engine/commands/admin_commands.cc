@@ -25,7 +25,6 @@
 #include "engine/state/ledger.h"
 #include "engine/state/migration_table.h"
 #include "engine/state/symbol_table.h"
-#include "lockstep_sbe/AccountTerm.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/symbol_limits.h"
@@ -206,10 +205,20 @@ RejectReason AdminCommands::CreateAccount(std::span<const std::byte> command) {
   if (id == 0) {
     return RejectReason::INVALID_DEFINITION;
   }
-  if (state_.accounts.Find(id) != 0 || IsTargetRegistered(state_, current_.context, id)) {
+  const AccountSlot account = state_.accounts.Find(id);
+  ProfileLink link = state_.profiles.Of(account).link;
+  if ((account != 0 && link.is_placeholder == 0) ||
+      IsTargetRegistered(state_, current_.context, id)) {
     return RejectReason::ALREADY_EXISTS;
   }
-  return AddAccount(id, sbe::AccountStatus::ACTIVE);
+  if (account == 0) {
+    return AddAccount(id, sbe::AccountStatus::ACTIVE);
+  }
+  // The operator sets the account up on each cluster in turn, and its fees have arrived first.
+  link.is_placeholder = 0;
+  state_.profiles.SetLink(account, link);
+  reporter_.ReportAccount(account);
+  return RejectReason::NONE;
 }
 
 RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command) {
@@ -240,55 +249,6 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
   }
   state_.accounts.SetStatus(account, status);
   reporter_.ReportAccount(account);
-  return RejectReason::NONE;
-}
-
-RejectReason AdminCommands::SetAccountTerms(std::span<const std::byte> command) {
-  const auto codec = Decode<sbe::SetAccountTerms>(command);
-  const std::uint64_t id = codec.targetAccount();
-  AccountSlot account = state_.accounts.Find(id);
-  if (account == 0) {
-    const RejectReason reason =
-        CheckAccountWithoutRow(state_, IsTargetRegistered(state_, current_.context, id), true);
-    if (reason != RejectReason::NONE) {
-      return reason;
-    }
-  }
-  using Term = sbe::AccountTerm;
-  const std::uint8_t term = codec.termRaw();
-  const FeeRates rates{codec.makerFeePpm(), codec.takerFeePpm()};
-  const bool has_rates = term == Term::FEES || term == Term::FUTURES_FEES;
-  const Term::Value last_term =
-      state_.rules() >= kRulesOfFuturesFees ? Term::NO_FUTURES_FEES : Term::TRADE_GROUP;
-  if (term == Term::NONE || term > last_term || (has_rates && !AreValid(rates))) {
-    return RejectReason::INVALID_DEFINITION;
-  }
-  state_.accounts.EnsureRow(id, account);
-  if (term == Term::TRADE_GROUP) {
-    state_.profiles.SetTradeGroup(account, codec.tradeGroup());
-  } else if (term == Term::FEES || term == Term::NO_FEES) {
-    state_.profiles.SetFees(account, has_rates ? &rates : nullptr);
-  } else {
-    state_.profiles.SetFuturesFees(account, has_rates ? &rates : nullptr);
-  }
-  reporter_.ReportProfile(account);
-  return RejectReason::NONE;
-}
-
-RejectReason AdminCommands::SetFeeTier(std::span<const std::byte> command) {
-  const auto codec = Decode<sbe::SetFeeTier>(command);
-  const std::uint32_t asset = state_.assets.Find(codec.asset());
-  if (asset == 0) {
-    return RejectReason::UNKNOWN_ASSET;
-  }
-  const FeeTier tier{.volume = codec.volume(), .rates = {codec.makerFeePpm(), codec.takerFeePpm()}};
-  if (codec.tier() == 0 || codec.tier() > AccountProfileTable::kTiers || tier.volume < 0 ||
-      tier.volume > limits::kMaxAmount || !AreValid(tier.rates)) {
-    return RejectReason::INVALID_DEFINITION;
-  }
-  state_.profiles.SetCurrency(asset, PowerOfTen(state_.assets[asset].scale));
-  state_.profiles.SetTier(codec.tier(), tier);
-  reporter_.events().WriteFeeTier(codec.tier(), tier, state_.assets[asset].id);
   return RejectReason::NONE;
 }
 

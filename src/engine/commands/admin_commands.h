@@ -42,8 +42,6 @@ class AdminCommands {
 
   RejectReason CreateAccount(std::span<const std::byte> command);
   RejectReason SetAccountStatus(std::span<const std::byte> command);
-  RejectReason SetAccountTerms(std::span<const std::byte> command);
-  RejectReason SetFeeTier(std::span<const std::byte> command);
   // Applies a Deposit or a Withdraw, at most once for each number of a source.
   template <class Codec>
   RejectReason AdjustBalance(std::span<const std::byte> command);

@@ -286,12 +286,16 @@ Status LoadFeeTiers(const Loading& in) {
                                   .series = in.header.fee_series,
                                   .unit = PowerOfTen(in.state.assets[asset].scale)});
   std::uint32_t number = 0;
-  const auto load = [&](const SavedFeeTier& saved) {
+  const auto load = [&](const SavedFeeTier& saved) -> Status {
+    std::int64_t changed_ns = 0;
+    LOCKSTEP_RETURN_IF_ERROR(
+        ReadOptional(in.reader, in.header.rules >= kRulesOfCommonTerms, changed_ns));
     const FeeTier tier{.volume = saved.volume, .rates = {saved.maker_ppm, saved.taker_ppm}};
     if (tier.volume < 0 || !AreValid(tier.rates)) {
       return Corrupt("invalid fees");
     }
     in.state.profiles.SetTier(++number, tier);
+    in.state.profiles.SetTierChangedNs(number, changed_ns);
     return Status::Ok();
   };
   return ReadEach<SavedFeeTier>(in.reader, AccountProfileTable::kTiers, load);
@@ -302,7 +306,9 @@ Status LoadProfiles(const Loading& in) {
     const auto account = static_cast<AccountSlot>(saved.account);
     SavedFuturesFees futures{};
     LOCKSTEP_RETURN_IF_ERROR(ReadOptional(in.reader, saved.has_futures_fees != 0, futures));
-    const AccountProfile profile = ProfileFrom(saved, futures);
+    AccountProfile profile = ProfileFrom(saved, futures);
+    LOCKSTEP_RETURN_IF_ERROR(
+        ReadOptional(in.reader, in.header.rules >= kRulesOfCommonTerms, profile.link));
     if (!in.state.accounts.slots().Contains(account) || in.state.profiles.IsUsed(account) ||
         saved.traded < 0 || saved.series > in.header.fee_series || saved.has_own_fees > 1 ||
         saved.has_futures_fees > (in.header.rules >= kRulesOfFuturesFees ? 1U : 0U) ||

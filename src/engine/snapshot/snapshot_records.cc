@@ -126,7 +126,8 @@ AccountProfile ProfileFrom(const SavedAccountProfile& saved, const SavedFuturesF
                          .futures = {futures.maker_ppm, futures.taker_ppm},
                          .trade_group = saved.trade_group,
                          .has_own_fees = static_cast<std::uint16_t>(saved.has_own_fees),
-                         .has_futures_fees = static_cast<std::uint16_t>(saved.has_futures_fees)};
+                         .has_futures_fees = static_cast<std::uint16_t>(saved.has_futures_fees),
+                         .link = {}};
   std::ranges::copy(saved.days, profile.days);
   return profile;
 }

@@ -189,11 +189,14 @@ bool SaveCountdowns(const EngineState& state, SnapshotWriter& writer) {
                       [&](std::uint32_t pair) { return save(pairs[pair].account, pair); }));
 }
 
-bool SaveFeeTiers(const AccountProfileTable& profiles, SnapshotWriter& writer) {
+bool SaveFeeTiers(const EngineState& state, SnapshotWriter& writer) {
+  const AccountProfileTable& profiles = state.profiles;
   const auto save = [&](std::uint32_t number) {
     const FeeTier& tier = profiles.Tier(number);
     return WriteRecord(writer,
-                       SavedFeeTier{tier.volume, tier.rates.maker_ppm, tier.rates.taker_ppm});
+                       SavedFeeTier{tier.volume, tier.rates.maker_ppm, tier.rates.taker_ppm}) &&
+           (state.rules() < kRulesOfCommonTerms ||
+            WriteRecord(writer, profiles.TierChangedNs(number)));
   };
   return profiles.currency().asset == 0 ||
          ForEachSlot(SlotRange<std::uint32_t>{AccountProfileTable::kTiers}, save);
@@ -213,7 +216,8 @@ bool SaveProfiles(const EngineState& state, SnapshotWriter& writer) {
     const AccountProfile& profile = state.profiles.Of(slot);
     const SavedFuturesFees futures{profile.futures.maker_ppm, profile.futures.taker_ppm};
     return WriteRecord(writer, Saved(profile, slot)) &&
-           (profile.has_futures_fees == 0 || WriteRecord(writer, futures));
+           (profile.has_futures_fees == 0 || WriteRecord(writer, futures)) &&
+           (state.rules() < kRulesOfCommonTerms || WriteRecord(writer, profile.link));
   });
 }
 
@@ -260,7 +264,7 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          SaveRequests(deduplicator_, state_.rules(), writer) && state_.transfers.Write(writer) &&
          state_.migrations.Write(writer) && SaveExtendedOrders(state_, writer) &&
          SaveLists(state_, writer) && SaveAuctions(state_, writer) &&
-         SaveCountdowns(state_, writer) && SaveFeeTiers(state_.profiles, writer) &&
+         SaveCountdowns(state_, writer) && SaveFeeTiers(state_, writer) &&
          SaveProfiles(state_, writer) && SaveLimits(state_, writer) &&
          (header.contracts == 0 || SavePerpetuals(state_, perpetuals_, writer)) &&
          (state_.rules() < kRulesOfSolvency || SaveSolvency(state_, writer)) &&

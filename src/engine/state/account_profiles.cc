@@ -29,10 +29,12 @@ std::int64_t Sum(const AccountProfile& row) {
 
 void AccountProfileTable::Reset() {
   std::fill_n(tiers_, kTiers, FeeTier{});
+  std::fill_n(tiers_changed_ns_, kTiers, 0);
   currency_ = {};
   groups_ = 0;
   has_fees_ = false;
   digest_ = 0;
+  links_digest_ = 0;
 }
 
 void AccountProfileTable::SetFees(std::uint32_t account, const FeeRates* own) {
@@ -61,10 +63,17 @@ void AccountProfileTable::SetTradeGroup(std::uint32_t account, std::uint32_t gro
   digest_ += RestDigest(account);
 }
 
+void AccountProfileTable::SetLink(std::uint32_t account, const ProfileLink& link) {
+  links_digest_ -= LinkDigest(account);
+  rows_[account].link = link;
+  links_digest_ += LinkDigest(account);
+}
+
 void AccountProfileTable::SetCurrency(std::uint32_t asset, std::int64_t unit) {
   if (asset != currency_.asset) {
     digest_ -= TiersDigest();
     std::fill_n(tiers_, kTiers, FeeTier{});
+    std::fill_n(tiers_changed_ns_, kTiers, 0);
     currency_ = {.asset = asset, .series = currency_.series + 1, .unit = unit};
     digest_ += TiersDigest();
   }
@@ -81,6 +90,12 @@ void AccountProfileTable::SetTier(std::uint32_t tier, const FeeTier& fees) {
   digest_ -= TiersDigest();
   tiers_[tier - 1] = fees.volume == 0 ? FeeTier{} : fees;
   has_fees_ = true;
+  digest_ += TiersDigest();
+}
+
+void AccountProfileTable::SetTierChangedNs(std::uint32_t tier, std::int64_t changed_ns) {
+  digest_ -= TiersDigest();
+  tiers_changed_ns_[tier - 1] = changed_ns;
   digest_ += TiersDigest();
 }
 
@@ -118,7 +133,7 @@ void AccountProfileTable::AddVolume(std::uint32_t account, std::uint32_t day, st
   digest_ += static_cast<std::uint64_t>(counted) * AmountKey(account);
 }
 
-std::int64_t AccountProfileTable::VolumeBefore(std::uint32_t account, std::uint32_t day) const {
+std::int64_t AccountProfileTable::OwnVolumeBefore(std::uint32_t account, std::uint32_t day) const {
   const AccountProfile& row = rows_[account];
   if (row.series != currency_.series || row.series == 0 || day > row.day + AccountProfile::kDays) {
     return 0;
@@ -131,6 +146,15 @@ std::int64_t AccountProfileTable::VolumeBefore(std::uint32_t account, std::uint3
     volume += row.days[(row.day + AccountProfile::kDays - back) % AccountProfile::kDays];
   }
   return volume;
+}
+
+std::int64_t AccountProfileTable::OtherVolume(std::uint32_t account) const {
+  const ProfileLink& link = rows_[account].link;
+  return link.other_series == currency_.series ? link.other_volume : 0;
+}
+
+std::int64_t AccountProfileTable::VolumeBefore(std::uint32_t account, std::uint32_t day) const {
+  return OwnVolumeBefore(account, day) + OtherVolume(account);
 }
 
 std::uint32_t AccountProfileTable::TierOf(std::uint32_t account, std::uint32_t day) const {
@@ -166,6 +190,7 @@ bool AccountProfileTable::IsUsed(std::uint32_t account) const {
 void AccountProfileTable::Load(std::uint32_t account, const AccountProfile& row) {
   rows_[account] = row;
   rows_[account].volume = Sum(row);
+  links_digest_ += LinkDigest(account);
   groups_ += row.trade_group != 0 ? 1U : 0U;
   has_fees_ = has_fees_ || row.has_own_fees != 0 || row.has_futures_fees != 0;
   digest_ += RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
@@ -196,9 +221,25 @@ std::uint64_t AccountProfileTable::RestDigest(std::uint32_t account) const {
   return digest;
 }
 
+std::uint64_t AccountProfileTable::LinkDigest(std::uint32_t account) const {
+  const ProfileLink& link = rows_[account].link;
+  if (link == ProfileLink{}) {
+    return 0;
+  }
+  std::uint64_t digest =
+      Mix(account, std::uint64_t{link.other_series} << 32 | link.is_placeholder, kKind + 4);
+  for (const std::int64_t changed_ns : link.changed_ns) {
+    digest = Mix(digest, static_cast<std::uint64_t>(changed_ns));
+  }
+  return Mix(digest, static_cast<std::uint64_t>(link.other_volume));
+}
+
 std::uint64_t AccountProfileTable::TiersDigest() const {
   std::uint64_t digest = currency_.asset == 0 ? 0 : Mix(currency_.asset, currency_.series, kKind);
   for (std::uint32_t i = 0; i < kTiers; ++i) {
+    if (tiers_changed_ns_[i] != 0) {
+      digest += Mix(i, static_cast<std::uint64_t>(tiers_changed_ns_[i]), kKind + 5);
+    }
     if (tiers_[i].volume != 0) {
       digest +=
           Mix(Mix(i, kKind), static_cast<std::uint64_t>(tiers_[i].volume), Pack(tiers_[i].rates));
@@ -210,7 +251,7 @@ std::uint64_t AccountProfileTable::TiersDigest() const {
 std::uint64_t AccountProfileTable::FullDigest(std::uint32_t accounts) const {
   std::uint64_t digest = TiersDigest();
   for (std::uint32_t account = 1; account <= accounts; ++account) {
-    digest += RestDigest(account) +
+    digest += RestDigest(account) + LinkDigest(account) +
               static_cast<std::uint64_t>(rows_[account].traded) * AmountKey(account);
   }
   return digest;

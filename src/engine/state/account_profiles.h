@@ -33,6 +33,19 @@ struct FeeTier {
 };
 static_assert(sizeof(FeeTier) == 16);
 
+// What keeps a profile equal on all clusters. Zero before rules 9.
+struct ProfileLink {
+  enum Part : std::uint8_t { kFees, kFuturesFees, kTradeGroup, kParts };
+
+  std::int64_t changed_ns[kParts];
+  std::int64_t other_volume;     // on all other clusters
+  std::uint32_t other_series;    // the Currency::series of other_volume
+  std::uint32_t is_placeholder;  // 1: a copy has added the account, and no CreateAccount yet
+
+  friend bool operator==(const ProfileLink&, const ProfileLink&) = default;
+};
+static_assert(sizeof(ProfileLink) == 40);
+
 struct AccountProfile {
   static constexpr std::uint32_t kDays = 30;
 
@@ -46,8 +59,9 @@ struct AccountProfile {
   std::uint32_t trade_group;       // 0: none
   std::uint16_t has_own_fees;      // 0 or 1
   std::uint16_t has_futures_fees;  // 0 or 1
+  ProfileLink link;
 };
-static_assert(sizeof(AccountProfile) == 168);
+static_assert(sizeof(AccountProfile) == 208);
 
 class AccountProfileTable {
  public:
@@ -83,18 +97,25 @@ class AccountProfileTable {
   void SetFees(std::uint32_t account, const FeeRates* own);
   void SetFuturesFees(std::uint32_t account, const FeeRates* futures);
   void SetTradeGroup(std::uint32_t account, std::uint32_t group);
+  void SetLink(std::uint32_t account, const ProfileLink& link);
 
   [[nodiscard]] const Currency& currency() const { return currency_; }
   // `tier`: 1 to kTiers.
   [[nodiscard]] const FeeTier& Tier(std::uint32_t tier) const { return tiers_[tier - 1]; }
   void SetTier(std::uint32_t tier, const FeeTier& fees);
-  // Changing the asset removes all tiers.
+  [[nodiscard]] std::int64_t TierChangedNs(std::uint32_t tier) const {
+    return tiers_changed_ns_[tier - 1];
+  }
+  void SetTierChangedNs(std::uint32_t tier, std::int64_t changed_ns);
+  // Changing the asset removes all tiers, and their times.
   void SetCurrency(std::uint32_t asset, std::int64_t unit);
   void LoadCurrency(const Currency& currency);
 
   // Adds a trade's amount to the account's volume on `day`.
   void AddVolume(std::uint32_t account, std::uint32_t day, std::int64_t amount);
-  // The account's volume in the 30 days before `day`.
+  // The account's volume in the 30 days before `day`: on this cluster, on the others, and on all.
+  [[nodiscard]] std::int64_t OwnVolumeBefore(std::uint32_t account, std::uint32_t day) const;
+  [[nodiscard]] std::int64_t OtherVolume(std::uint32_t account) const;
   [[nodiscard]] std::int64_t VolumeBefore(std::uint32_t account, std::uint32_t day) const;
   // Returns 0 if the account qualifies for no tier.
   [[nodiscard]] std::uint32_t TierOf(std::uint32_t account, std::uint32_t day) const;
@@ -110,13 +131,16 @@ class AccountProfileTable {
   [[nodiscard]] bool IsUsed(std::uint32_t account) const;
   void Load(std::uint32_t account, const AccountProfile& row);
 
-  [[nodiscard]] std::uint64_t digest() const { return digest_; }
+  // Changes with every tier and every ProfileLink, but not with trades.
+  [[nodiscard]] std::uint64_t Revision() const { return links_digest_ + TiersDigest(); }
+  [[nodiscard]] std::uint64_t digest() const { return digest_ + links_digest_; }
   [[nodiscard]] std::uint64_t FullDigest(std::uint32_t accounts) const;
 
  private:
   [[nodiscard]] static std::uint64_t AmountKey(std::uint32_t account);
   // The digest of a row, except for the current day's amount, which changes with each trade.
   [[nodiscard]] std::uint64_t RestDigest(std::uint32_t account) const;
+  [[nodiscard]] std::uint64_t LinkDigest(std::uint32_t account) const;
   [[nodiscard]] std::uint64_t TiersDigest() const;
   // Converts to whole units. A day's volume is capped at 4,294,967,295.
   [[nodiscard]] std::uint32_t VolumeOf(std::int64_t traded) const;
@@ -124,10 +148,12 @@ class AccountProfileTable {
 
   AccountProfile* rows_;
   FeeTier tiers_[kTiers] = {};
+  std::int64_t tiers_changed_ns_[kTiers] = {};
   Currency currency_{};
   std::uint32_t groups_ = 0;  // how many accounts are in a trade group
   bool has_fees_ = false;
   std::uint64_t digest_ = 0;
+  std::uint64_t links_digest_ = 0;
 };
 
 }  // namespace lockstep

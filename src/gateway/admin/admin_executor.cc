@@ -41,6 +41,7 @@
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
+#include "lockstep_sbe/TermRow.h"
 #include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "protocol/command_senders.h"
@@ -71,6 +72,7 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
     case sbe::RulesActivated::sbeTemplateId():
     case sbe::CustodyTerms::sbeTemplateId():
     case sbe::AddressReport::sbeTemplateId():
+    case sbe::TermRow::sbeTemplateId():
     case sbe::HouseFunds::sbeTemplateId():
       return outcome;
     case sbe::BalanceUpdate::sbeTemplateId(): {

@@ -22,6 +22,7 @@
 #include "gateway/admin/money_reads.h"
 #include "gateway/admin/operator_request.h"
 #include "gateway/admin/payment_ages.h"
+#include "gateway/admin/terms/term_routes.h"
 #include "gateway/admin/witness/point_gate.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
@@ -271,7 +272,9 @@ class AdminGateway::Impl final : public HttpHandler {
     if (endpoint.id == AdminEndpointId::kCreateSymbol) {
       CheckPlacement(reader);
     }
-    const auto make = IsImportAction(endpoint.id) ? MakeImportAction : MakeAction;
+    const auto make = IsImportAction(endpoint.id)                  ? MakeImportAction
+                      : endpoint.id == AdminEndpointId::kCopyTerms ? MakeTermCopies
+                                                                   : MakeAction;
     AdminAction action = make({.endpoint = endpoint.id,
                                .id = call.identity.request_id,
                                .account = call.identity.account,

@@ -22,6 +22,7 @@
 #include "gateway/admin/actions/second_operator_rule.h"
 #include "gateway/api/shared_loop.h"
 #include "gateway/gateway_counters.h"
+#include "gateway/shares/customer_limits.h"
 #include "history/api/history.h"
 #include "history/api/history_page.h"
 #include "net/io_thread.h"
@@ -51,6 +52,7 @@ class AdminGateway {
     std::function<void(std::function<void(const HistoryView&)>)> read_history{};
     TimelineKeeper* timeline = nullptr;  // null: points are ignored
     SecondOperatorRule second_operator{};
+    CustomerLimits customers{};
   };
   explicit AdminGateway(const Dependencies& deps);
   ~AdminGateway();

@@ -20,6 +20,7 @@
 #include "gateway/admin/ceilings/listing_previews.h"
 #include "gateway/admin/imports/import_routes.h"
 #include "gateway/admin/rows_place_text.h"
+#include "gateway/admin/terms/term_routes.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/engine_queries.h"
@@ -56,6 +57,8 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
     case AdminEndpointId::kTimeline:
       return ShowTimeline(call, reader, queries_,
                           std::max<std::int64_t>(clock_.MonotonicNs() - keys_.synced_ns(), 0));
+    case AdminEndpointId::kTerms:
+      return ShowTerms(call, reader, reference_, queries_, customers_);
     case AdminEndpointId::kImportState:
       return ShowImportState(call, reader, reference_, queries_);
     case AdminEndpointId::kMigrations:

@@ -30,6 +30,7 @@ class AdminReads {
         clock_(deps.clock),
         audit_(deps.audit),
         history_(deps.history),
+        customers_(deps.customers),
         loop_(loop),
         process_(static_cast<std::uint64_t>(deps.clock.WallNs())) {}
 
@@ -52,6 +53,7 @@ class AdminReads {
   const Clock& clock_;
   AuditLog& audit_;
   const AdminGateway::HistoryReader history_;
+  const CustomerLimits customers_;
   IoThread& loop_;
   const std::uint64_t process_;  // unique among the cluster's processes
 };

@@ -12,6 +12,7 @@
 #include "base/hex.h"
 #include "base/limits.h"
 #include "base/strong_id.h"
+#include "base/time_units.h"
 #include "gateway/api/command_outcome.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
@@ -35,6 +36,7 @@
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/TermRow.h"
 #include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TimelineRow.h"
 #include "lockstep_sbe/TransferPair.h"
@@ -271,6 +273,16 @@ bool EngineQueries::QueryOpening(QueryKind kind, std::string_view name, std::uin
                 std::move(done));
 }
 
+bool EngineQueries::QueryTerms(std::uint64_t skip, std::uint64_t known_revision,
+                               std::int64_t received_ns, Done done) {
+  return Submit(AccountId(),
+                {.kind = QueryKind::kTerms,
+                 .symbol = SymbolId(static_cast<std::uint32_t>(received_ns / kNsPerDay)),
+                 .order_id = known_revision,
+                 .after_order_id = skip},
+                received_ns, std::move(done));
+}
+
 bool EngineQueries::QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
                                    Done done) {
   return Submit(AccountId(),
@@ -380,6 +392,12 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.migration.rows.push_back(
           HexEncode(std::as_bytes(std::span(std::as_const(row).part(), kSymbolPartBytes))));
       response.migration.after = row.place();
+      break;
+    }
+    case sbe::TermRow::sbeTemplateId(): {
+      const auto row = Decode<sbe::TermRow>(event.message());
+      response.terms.push_back({row.kind(), row.subject(), row.changedNs(), row.amount(),
+                                row.makerFeePpm(), row.takerFeePpm(), AssetId(row.asset())});
       break;
     }
     case sbe::OpeningReport::sbeTemplateId(): {

@@ -24,6 +24,7 @@
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/OpeningFact.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "lockstep_sbe/TermKind.h"
 #include "protocol/custody.h"
 #include "protocol/query_kind.h"
 #include "protocol/reference_data.h"
@@ -183,6 +184,17 @@ struct OpeningRow {
   std::int64_t amount;
 };
 
+// The schema's TermRow.
+struct ListedTerm {
+  sbe::TermKind::Value kind;
+  std::uint64_t subject;
+  std::int64_t changed_ns;
+  std::int64_t amount;
+  std::int32_t maker_fee_ppm;
+  std::int32_t taker_fee_ppm;
+  AssetId asset;
+};
+
 struct QueryResponse {
   std::vector<AccountRow> accounts;
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
@@ -201,6 +213,7 @@ struct QueryResponse {
   RiskRows risk;
   TimelineRows timeline;
   std::vector<OpeningRow> opening;
+  std::vector<ListedTerm> terms;
 };
 
 // Decodes a MoveReport.
@@ -251,6 +264,9 @@ class EngineQueries final : public EgressSession {
   // Sets `opening`, or for kDepositAddresses `custody`; also `rows` and `more`.
   [[nodiscard]] bool QueryOpening(QueryKind kind, std::string_view name, std::uint64_t skip,
                                   std::int64_t received_ns, Done done);
+  // Sets `terms`, `rows` and `more`: see engine/terms/term_commands.h.
+  [[nodiscard]] bool QueryTerms(std::uint64_t skip, std::uint64_t known_revision,
+                                std::int64_t received_ns, Done done);
   // Sets `migration`.
   [[nodiscard]] bool QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
                                     Done done);

@@ -37,6 +37,8 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kTradeGroup, kPut, "/admin/v1/account/group", "SET_TRADE_GROUP"},
     AdminEndpoint{Id::kFeeTier, kPut, "/admin/v1/fees/tier", "SET_FEE_TIER"},
     AdminEndpoint{Id::kFeeTiers, kGet, "/admin/v1/fees", "", kReaders},
+    AdminEndpoint{Id::kTerms, kGet, "/admin/v1/terms", "", kReaders},
+    AdminEndpoint{Id::kCopyTerms, kPost, "/admin/v1/terms", "COPY_TERMS"},
     AdminEndpoint{Id::kDeposit, kPost, "/admin/v1/deposit", "DEPOSIT", 0, Scope::kCluster},
     AdminEndpoint{Id::kWithdraw, kPost, "/admin/v1/withdrawal", "WITHDRAW", 0, Scope::kCluster},
     AdminEndpoint{Id::kTransfer, kPost, "/admin/v1/transfer", "TRANSFER"},

@@ -74,6 +74,8 @@ enum class AdminEndpointId : std::uint8_t {
   kImportCutoffs,
   kPreviewAsset,
   kPreviewSymbol,
+  kTerms,
+  kCopyTerms,
 };
 
 // Where a Coordinator sends a request.

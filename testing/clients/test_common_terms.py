@@ -1,0 +1,57 @@
+"""A customer's fees and limits are the same on every cluster, wherever the operator has set them."""
+
+import subprocess
+from decimal import Decimal
+
+import pytest
+import requests
+from exchange import wait_until
+from fix_exchange import FixClusters
+from rest import Rest
+
+MAKER = 1
+ORDER = {"symbol": "BTCUSDT", "type": "LIMIT", "timeInForce": "GTC", "quantity": 1, "price": 1_000}
+
+
+def at(clusters, cluster, account):
+    return Rest(clusters.address(cluster), clusters.keys[account])
+
+
+def terms_of(clusters, cluster):
+    return at(clusters, cluster, "admin").signed("GET", "/admin/v1/terms")["terms"]
+
+
+def test_a_rebate_follows_its_order_and_a_later_change_comes_back():
+    with FixClusters(nodes=1) as clusters:
+        at(clusters, "A", "maker").signed("POST", "/api/v3/order", side="SELL", **ORDER)
+        at(clusters, "A", "admin").signed("PUT", "/admin/v1/account/fees", accountId=MAKER, makerFee="-0.0001", takerFee="0.0003")
+        at(clusters, "A", "admin").signed("PUT", "/admin/v1/fees/tier", tier=1, asset="USDT", volume=500, makerFee=0, takerFee="0.0005")
+        clusters.admin("symbol", "move", "BTCUSDT", "--to", "B")
+        assert terms_of(clusters, "B") == terms_of(clusters, "A")
+        assert [tier["volume"] for tier in at(clusters, "B", "admin").signed("GET", "/admin/v1/fees")] == [500]
+        at(clusters, "B", "taker").signed("POST", "/api/v3/order", side="BUY", **ORDER)
+        [fill] = at(clusters, "B", "maker").signed("GET", "/api/v3/myTrades", symbol="BTCUSDT")
+        assert Decimal(fill["commission"]) < 0
+
+        clusters.kill("coordinator")
+        at(clusters, "B", "admin").signed("PUT", "/admin/v1/account/fees", accountId=MAKER, standard=True)
+        at(clusters, "A", "admin").signed("PUT", "/admin/v1/account/group", accountId=MAKER, tradeGroupId=3)
+        clusters.start_coordinator()
+        wait_until(lambda: terms_of(clusters, "A") == terms_of(clusters, "B"))
+        assert at(clusters, "B", "maker").signed("GET", "/api/v3/account")["tradeGroupId"] == 3
+        assert ",-100," not in terms_of(clusters, "A")
+
+
+class MakerOnlyOnA(FixClusters):
+    def _sections_of(self, name):
+        return super()._sections_of(name) + (f"[customers]\nmarket_makers = [{MAKER}]\n" if name == "A" else "")
+
+
+def test_no_symbol_migrates_to_lower_limits():
+    with MakerOnlyOnA(nodes=1) as clusters:
+        with pytest.raises(subprocess.CalledProcessError) as refusal:
+            clusters.admin("symbol", "move", "BTCUSDT", "--to", "B")
+        assert "a lower limit for account 1" in refusal.value.stdout + refusal.value.stderr
+        at(clusters, "A", "maker").signed("POST", "/api/v3/order", side="SELL", **ORDER)
+        assert "lockstep_unequal_terms 1" in requests.get(f"http://{clusters.coordinator}/metrics", timeout=20).text
+        clusters.admin("symbol", "move", "ETHUSDT", "--to", "A")
