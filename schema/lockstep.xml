@@ -9,7 +9,7 @@
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
   Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events, but for the opening commands 64 and 65 · 70-79 queries and their responses ·
-  80-93 session and subscription messages of the binary gateway · 94-99 listing commands · 100-102 derived market data · 103-109 networks and deposits · 110-119 custody commands · 120-127 their events.
+  80-93 session and subscription messages of the binary gateway · 94-95 listing commands · 96-97 market news · 99 copied terms · 100-102 derived market data · 103-109 networks and deposits · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="lockstep.sbe" id="7001" version="1" semanticVersion="1.0"
@@ -456,6 +456,8 @@
       <validValue name="TRADES">1</validValue>
       <validValue name="DEPTH">2</validValue>
       <validValue name="ORDERS">3</validValue>
+      <validValue name="STATUS">4</validValue>
+      <validValue name="MARK_PRICE">5</validValue>
     </enum>
 
     <type name="Challenge32" primitiveType="uint8" length="32"/>
@@ -491,6 +493,7 @@
       <validValue name="BARRIER" description="Returns the note in a STATE event, after the events of all earlier steps">5</validValue>
       <validValue name="CLOSE" description="Ends the connection. A note, if there is one, is sent first">6</validValue>
       <validValue name="CLOSE_ALL" description="Ends the connections of all accounts. Requires account 0">7</validValue>
+      <validValue name="LINK" description="Since rules 9. The payload lists sub-accounts of the sender, as uint64. Needs no connection">8</validValue>
     </enum>
     <enum name="SessionEventKind" encodingType="uint8" description="What a SessionEvent reports">
       <validValue name="NONE">0</validValue>
@@ -504,7 +507,8 @@
       <validValue name="STATE" description="The response to a BARRIER. An image has one for each session">8</validValue>
       <validValue name="CLOSED" description="The connection has ended">9</validValue>
       <validValue name="REFUSED" description="The step changed nothing. The stream and all numbers are 0">10</validValue>
-      <validValue name="FORGOTTEN" description="The stream has ended, by a reset or by expiry">11</validValue>
+      <validValue name="FORGOTTEN" description="The stream has ended, by a reset, by expiry, or to make room">11</validValue>
+      <validValue name="COPY" description="Since rules 9. Numbered. A sub-account's ExecutionReport in a firm's drop copy (src/protocol/report_copy.h)">12</validValue>
     </enum>
     <enum name="TimelineStepKind" encodingType="uint8" description="What a TimelineStep does: see Timelines in docs/matching.md">
       <validValue name="NONE">0</validValue>
@@ -1050,7 +1054,7 @@
   <sbe:message name="Logon" id="81" description="mac = HMAC-SHA256(apiSecret, the challenge bytes followed by timestampNs as 8 little-endian bytes). For an Ed25519 key, mac is 0 and signature covers the same bytes">
     <field name="timestampNs" id="1" type="int64"/>
     <field name="lastPrivateSequence" id="2" type="uint64"/>
-    <field name="cancelOnDisconnect" id="3" type="uint8"/>
+    <field name="cancelOnDisconnect" id="3" type="uint8" description="What the end of the connection cancels. 0: nothing; 1: all orders of the account; 2: the orders that the connection has placed, since rules 9"/>
     <field name="resend" id="4" type="uint8" description="1: resend the events after lastPrivateSequence"/>
     <field name="countsRequests" id="5" type="uint8" description="1: this session's commands with flag 1 in their CommandHeader are sequenced requests"/>
     <field name="reserved8" id="10" type="uint8"/>
@@ -1120,7 +1124,7 @@
     <field name="sbePort" id="4" type="uint16"/>
     <data name="host" id="5" type="varString"/>
   </sbe:message>
-  <sbe:message name="Subscribe" id="90" description="Subscribes to one symbol's public market data. The response is SubscribeAck, then a snapshot (DepthUpdate for DEPTH, BookSnapshot for ORDERS), then updates without gaps">
+  <sbe:message name="Subscribe" id="90" description="Subscribes to one symbol's public market data. The response is SubscribeAck, then a snapshot (DepthUpdate for DEPTH, BookSnapshot for ORDERS, StatusUpdate for STATUS, MarkPriceUpdate for MARK_PRICE), then updates without gaps">
     <field name="requestIdHigh" id="1" type="uint64"/>
     <field name="requestIdLow" id="2" type="uint64"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -1187,6 +1191,30 @@
       <field name="reserved32" id="14" type="uint32"/>
     </group>
   </sbe:message>
+  <sbe:message name="StatusUpdate" id="96" description="A symbol's whole trading state, sent whenever a part of it changes. It takes no sequence number, so header.symbolSequence is 0">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="lastSequence" id="2" type="uint64" description="The symbolSequence of the symbol's last event"/>
+    <field name="migration" id="3" type="uint64" description="Increases with each migration of the symbol; 0 before the first"/>
+    <field name="delistNs" id="4" type="int64" description="When the symbol closes for good; 0 if it is not delisted"/>
+    <field name="auctionPrice" id="5" type="int64" description="The indicative price, or the final one if auctionState is DONE; 0 if nothing would trade"/>
+    <field name="auctionQuantity" id="6" type="int64"/>
+    <field name="auctionSurplus" id="7" type="int64" description="Unmatched buy quantity minus unmatched sell quantity at that price"/>
+    <field name="auctionEndNs" id="8" type="int64" description="The earliest end of the auction"/>
+    <field name="status" id="9" type="TradingStatus" description="The status on this cluster: CLOSED unless role is OPEN"/>
+    <field name="auctionState" id="10" type="AuctionState" description="NONE: the other auction fields are 0"/>
+    <field name="role" id="11" type="SymbolRole" description="OPEN: this cluster has the symbol. FROZEN: it is about to migrate. AWAY: another cluster has it"/>
+    <data name="cluster" id="12" type="varString" description="Where the symbol continues; empty if role is OPEN"/>
+  </sbe:message>
+  <sbe:message name="MarkPriceUpdate" id="97" description="A contract's prices and funding, in 1e-8, sent once per second. It takes no sequence number, so header.symbolSequence is 0">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="markPrice" id="2" type="int64"/>
+    <field name="indexPrice" id="3" type="int64" description="0 if there has been no index yet"/>
+    <field name="fundingRate" id="4" type="int64" description="The last funding rate"/>
+    <field name="nextFundingRate" id="5" type="int64" description="The estimated next funding rate"/>
+    <field name="nextFundingNs" id="6" type="int64"/>
+    <field name="isStale" id="7" type="uint8" description="1: too few price feeds are live, so orders may only reduce positions"/>
+    <field name="isFunded" id="8" type="uint8" description="1: fundingRate was due in this second"/>
+  </sbe:message>
   <sbe:message name="FeedPacket" id="102" description="Starts a packet of the UDP feed. The packet's messages follow, each in its own frame">
     <field name="feedId" id="1" type="uint64" description="Identifies one run of one node"/>
     <field name="packetNumber" id="2" type="uint64" description="Counts from 1 within the feed"/>
@@ -1200,7 +1228,7 @@
     <field name="header" id="1" type="CommandHeader"/>
     <field name="amount" id="2" type="int64"/>
     <field name="asset" id="3" type="uint32"/>
-    <field name="mayBeLess" id="4" type="uint8" description="1: transfer the whole free balance if it is less than the amount"/>
+    <field name="mayBeLess" id="4" type="uint8" description="1: transfer the whole free balance if it is less than the amount. Since rules 9, 2: the same, plus half of the free balance that would remain"/>
     <field name="reserved8" id="5" type="uint8" description="Since rules 9, 1 marks an operator's transfer, which passes while money waits"/>
     <field name="reserved16" id="6" type="uint16"/>
     <data name="target" id="7" type="varString" description="Name of the other cluster"/>
@@ -1552,10 +1580,10 @@
   <sbe:message name="InternalTransfer" id="117" description="Moves free funds to another account of the same user. The gateway checks the ownership">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="targetAccount" id="2" type="uint64"/>
-    <field name="owner" id="3" type="uint64" description="The user's main account"/>
+    <field name="owner" id="3" type="uint64" description="The user's main account. The gateway fills it in"/>
     <field name="amount" id="4" type="int64"/>
     <field name="asset" id="5" type="uint32"/>
-    <field name="reserved" id="6" type="uint32"/>
+    <field name="reserved" id="6" type="uint32" description="On the binary port, the sub-account that pays; 0: the main account pays"/>
   </sbe:message>
   <sbe:message name="CollectFunds" id="118" description="Moves fees, or part of an insurance fund, to an account's free balance">
     <field name="header" id="1" type="CommandHeader"/>
@@ -1774,7 +1802,7 @@
     <field name="number" id="3" type="uint64" description="The incoming message's sequence number, which must equal the session's nextIn; 0: the step counts no message"/>
     <field name="nextIn" id="4" type="uint64" description="Raises the session's nextIn to this value, if it is higher"/>
     <field name="kind" id="5" type="SessionStepKind"/>
-    <field name="options" id="6" type="uint8" description="For OPEN. 1: cancel on disconnect; 2: drop copy; 4: orders may migrate. For EXECUTE. 1: only if the queried order is open. For CLOSE. 1: the session needs a reset"/>
+    <field name="options" id="6" type="uint8" description="For OPEN. 1: cancel on disconnect; 2: drop copy; 4: orders may migrate; 8: with 1, only the connection's orders; 64: with 2, also the sub-accounts. For EXECUTE. 1: only if the queried order is open. For CLOSE. 1: the session needs a reset"/>
     <data name="payload" id="7" type="varString" description="The session's name, or a whole command whose CommandHeader is ignored"/>
     <data name="note" id="8" type="varString" description="Bytes that the step's SessionEvents return"/>
   </sbe:message>
@@ -1803,7 +1831,7 @@
     <field name="count" id="9" type="uint32"/>
     <field name="reason" id="10" type="RejectReason"/>
     <field name="kind" id="11" type="SessionEventKind"/>
-    <field name="reserved" id="12" type="uint8"/>
+    <field name="reserved" id="12" type="uint8" description="1: the event is about a sub-account, whose id is appended to the detail as uint64"/>
     <data name="note" id="13" type="varString"/>
     <data name="detail" id="14" type="varString" description="An OrderSummary or a ForcedFill (src/protocol/sessions.h)"/>
   </sbe:message>

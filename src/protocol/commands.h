@@ -73,6 +73,7 @@
 #include "protocol/permissions.h"
 #include "protocol/rules.h"
 #include "protocol/shape.h"
+#include "protocol/symbol_parts.h"
 
 namespace lockstep {
 
@@ -189,7 +190,7 @@ inline constexpr std::array kRows = {
                {0, kPermissionAdmin}, kAdminMessage, kNoField,
                sbe::SetAccountTerms::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::CopyTerm>(0), kRulesOfCommonTerms, kAdmin, {0, kPermissionAdmin},
-               kNoMessage, kNoField, kNoField, kPasses),
+               kNoMessage, kNoField, sbe::CopyTerm::subjectEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::Tick>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::SetPoolSizes>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField,
                kPasses),
@@ -323,8 +324,13 @@ template <class Number>
                                 RowOf(ReadMessageHeader(command).template_id).symbol_offset);
 }
 [[nodiscard]] inline std::uint64_t TargetAccountOf(std::span<const std::byte> command) {
-  return FieldAt<std::uint64_t>(command,
-                                RowOf(ReadMessageHeader(command).template_id).target_offset);
+  const std::uint16_t template_id = ReadMessageHeader(command).template_id;
+  constexpr std::size_t kPart = sbe::ImportChunk::partEncodingOffset();
+  const bool imports_order =
+      template_id == sbe::ImportChunk::sbeTemplateId() &&
+      SymbolPartKind{FieldAt<std::uint8_t>(command, kPart)} == MigratedOrder::kKind;
+  return FieldAt<std::uint64_t>(command, imports_order ? kPart + offsetof(MigratedOrder, account)
+                                                       : RowOf(template_id).target_offset);
 }
 
 // Flags of EventHeader.

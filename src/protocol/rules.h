@@ -75,6 +75,9 @@ inline constexpr std::uint32_t kRulesOfSessions = 8;
 
 // A countdown that has run since before rules 8 is renewed by a command that names any contract.
 inline constexpr std::uint32_t kRulesOfLegacyCountdowns = 9;
+// The engine keeps the binary port's cancel on disconnect, which can cover one connection's orders,
+// and no order loses its cancel on disconnect or its countdown in a migration.
+inline constexpr std::uint32_t kRulesOfOrderGuards = 9;
 // A frozen customer's new sub-accounts are frozen, and a market that reopens drops frozen orders.
 inline constexpr std::uint32_t kRulesOfFrozenCustomers = 9;
 // A takeover, a deleveraging or a delisting takes the contract's next trade id for each position.
@@ -110,8 +113,12 @@ inline constexpr std::uint32_t kRulesOfUncheckedCanvass = 9;
 inline constexpr std::uint32_t kRulesOfExactLocks = 9;
 // A spot price may have limits::kMaxPriceScale decimals.
 inline constexpr std::uint32_t kRulesOfFineTicks = 9;
+// A session's replace may restate its order, and a rejected order shows the holder of its client id.
+inline constexpr std::uint32_t kRulesOfOrderStates = 9;
 // A network has its own decimals and addresses, and deposits can be suspended and reversed.
 inline constexpr std::uint32_t kRulesOfNetworks = 9;
+// Drop copies have places of their own, and may include sub-accounts.
+inline constexpr std::uint32_t kRulesOfFirmDropCopies = 9;
 // A spot symbol can be delisted, and an asset can be renamed.
 inline constexpr std::uint32_t kRulesOfListingChanges = 9;
 // ApproveOpening, CreditOpening and SetDepositCutoff.

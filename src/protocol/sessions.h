@@ -22,7 +22,10 @@
 namespace lockstep {
 
 inline constexpr std::size_t kMaxSessionNameBytes = 32;
+// Since rules 9, order entry sessions and drop copies count separately.
 inline constexpr std::uint32_t kMaxSessionsPerAccount = 16;
+// Few, because each adds one event to every report of a sub-account.
+inline constexpr std::uint32_t kMaxFirmDropCopies = 4;
 // A session without a connection is forgotten after this time, and so is a stored message.
 inline constexpr std::int64_t kSessionRetentionSeconds = std::int64_t{7} * 24 * 3'600;
 
@@ -36,6 +39,8 @@ inline constexpr std::size_t kMaxStepDataBytes =
 // The options of an OPEN step.
 inline constexpr std::uint8_t kSessionCancelsOnDisconnect = 1;
 inline constexpr std::uint8_t kSessionIsDropCopy = 2;
+// Makes a drop copy a firm's drop copy, which also gets the reports of the account's sub-accounts.
+inline constexpr std::uint8_t kSessionIncludesSubAccounts = 64;
 // The account has sessions on all clusters, so its orders may migrate with their symbol.
 inline constexpr std::uint8_t kSessionFollowsMigrations = 4;
 // The option of an EXECUTE step. A query for one order that is not open then counts no message and
@@ -75,13 +80,39 @@ struct OrderSummary {
   std::uint8_t time_in_force = 0;
   std::uint8_t reduce_only = 0;
   std::uint8_t is_last = 0;  // the last STATUS of its step
-  std::uint8_t reserved = 0;
+  // 1: display_lots holds the Unix second at which the order expires. No iceberg has an expiry.
+  std::uint8_t has_expiry = 0;
   std::uint8_t client_id_length = 0;
   char client_id[limits::kMaxClientOrderIdBytes] = {};
 
   [[nodiscard]] std::string_view ClientId() const { return {client_id, client_id_length}; }
+  [[nodiscard]] std::int64_t DisplayLots() const { return has_expiry != 0 ? 0 : display_lots; }
+  [[nodiscard]] std::int64_t ExpirySecond() const { return has_expiry != 0 ? display_lots : 0; }
+  // 0: the order does not expire.
+  void SetExpiry(std::int64_t expires_s) {
+    if (expires_s != 0) {
+      has_expiry = 1;
+      display_lots = expires_s;
+    }
+  }
 };
 static_assert(sizeof(OrderSummary) == 112);
+
+// Attributes that a replace cannot change, as its sender believes them to be. In a step's payload,
+// this is the TrailingRecord of a ReplaceOrder. A field of 0 states nothing.
+struct [[gnu::packed]] RestatedOrder {
+  static constexpr std::int64_t kNeverExpires = -1;
+
+  std::uint8_t type = 0;
+  std::uint8_t self_trade_prevention = 0;  // the schema's value plus 1
+  std::uint8_t may_open = 0;               // 1: the order is not reduce-only
+  std::int64_t display_lots = 0;
+  std::int64_t stop_price_ticks = 0;
+  std::int64_t expires_s = 0;
+
+  friend bool operator==(const RestatedOrder&, const RestatedOrder&) = default;
+};
+static_assert(sizeof(RestatedOrder) == 27);
 
 // A change of a position that no ExecutionReport shows.
 struct ForcedFill {
@@ -108,6 +139,7 @@ struct SessionEvent {
   std::uint64_t account_sequence = 0;
   std::span<const std::byte> note{};
   std::span<const std::byte> detail{};
+  std::uint64_t sub_account = 0;  // in a firm's drop copy; 0: the event is about `account`
 
   // Until the stream's next numbered SessionEvent, an event of the account has the number
   // privateSequence + Offset(). The sum wraps around.
@@ -143,7 +175,7 @@ inline SessionStep DecodeSessionStep(std::span<const std::byte> message) {
   const std::string_view payload = codec.getPayloadAsStringView();
   const std::string_view note = codec.getNoteAsStringView();
   const std::uint8_t kind = codec.kindRaw();
-  return {.kind = kind <= StepKind::CLOSE_ALL ? static_cast<StepKind>(kind) : StepKind::NONE,
+  return {.kind = kind <= StepKind::LINK ? static_cast<StepKind>(kind) : StepKind::NONE,
           .options = codec.options(),
           .connection = codec.connection(),
           .number = codec.number(),
@@ -156,7 +188,12 @@ inline SessionStep DecodeSessionStep(std::span<const std::byte> message) {
 inline SessionEvent DecodeSessionEvent(std::span<const std::byte> message) {
   auto codec = Decode<sbe::SessionEvent>(message);
   const std::string_view note = codec.getNoteAsStringView();
-  const std::string_view detail = codec.getDetailAsStringView();
+  std::string_view detail = codec.getDetailAsStringView();
+  std::uint64_t sub_account = 0;
+  if (codec.reserved() != 0 && detail.size() >= sizeof(sub_account)) {
+    std::memcpy(&sub_account, &detail[detail.size() - sizeof(sub_account)], sizeof(sub_account));
+    detail.remove_suffix(sizeof(sub_account));
+  }
   return {.kind = static_cast<SessionEventKind>(codec.kindRaw()),
           .reason = codec.reasonRaw(),
           .count = codec.count(),
@@ -170,7 +207,8 @@ inline SessionEvent DecodeSessionEvent(std::span<const std::byte> message) {
           .next_out = codec.nextOut(),
           .account_sequence = codec.accountSequence(),
           .note = std::as_bytes(std::span(note)),
-          .detail = std::as_bytes(std::span(detail))};
+          .detail = std::as_bytes(std::span(detail)),
+          .sub_account = sub_account};
 }
 
 }  // namespace lockstep

@@ -50,6 +50,7 @@ class AccountTable {
                        .private_sequence = private_sequence,
                        .sequence_key = Mix(slot, 0x70726976) | 1,
                        .status = status,
+                       .may_be_copied = false,
                        .reserved = {},
                        .recent_pair = 0};
     by_id_.Insert(DenseHash(0, id), slot);
@@ -73,8 +74,9 @@ class AccountTable {
     digest_ += account.sequence_key;
     return ++account.private_sequence;
   }
-  // Sets a look-up cache, which is not replicated state.
+  // These set look-up caches, which are not replicated state.
   void SetRecentPair(AccountSlot slot, std::uint32_t pair) { accounts_[slot].recent_pair = pair; }
+  void SetMayBeCopied(AccountSlot slot, bool value) { accounts_[slot].may_be_copied = value; }
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t FullDigest() const {

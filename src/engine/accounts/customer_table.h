@@ -27,7 +27,7 @@ class CustomerTable {
     return Arena::BytesFor<Member>(max_accounts + 1) + HashIndex::ArenaBytes(max_accounts);
   }
   // `accounts` must outlive the table.
-  CustomerTable(Arena& arena, std::size_t max_accounts, const AccountTable& accounts)
+  CustomerTable(Arena& arena, std::size_t max_accounts, AccountTable& accounts)
       : accounts_(accounts),
         members_(arena.Array<Member>(max_accounts + 1)),
         by_owner_(arena, max_accounts) {}
@@ -53,6 +53,7 @@ class CustomerTable {
       by_owner_.Insert(DenseHash(0, owner), account);
     }
     members_[account].owner = owner;
+    accounts_.SetMayBeCopied(account, true);
     ++count_;
     digest_ += Mix(account, owner, 0x6f776e72);
   }
@@ -110,7 +111,7 @@ class CustomerTable {
         DenseHash(0, owner), [&](std::uint32_t slot) { return members_[slot].owner == owner; })};
   }
 
-  const AccountTable& accounts_;
+  AccountTable& accounts_;
   Member* members_;
   HashIndex by_owner_;
   std::uint32_t count_ = 0;

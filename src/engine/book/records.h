@@ -146,7 +146,8 @@ struct Account {
   std::uint64_t private_sequence;
   std::uint64_t sequence_key;  // how much the digest changes with each private event
   std::uint8_t status;
-  std::uint8_t reserved[3];
+  bool may_be_copied;  // false only if no firm's drop copy gets the account's reports
+  std::uint8_t reserved[2];
   std::uint32_t recent_pair;  // slot of the most recently used AccountSymbol; 0: none
 
   [[nodiscard]] bool IsActive() const { return status == sbe::AccountStatus::ACTIVE; }

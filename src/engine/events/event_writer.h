@@ -116,6 +116,13 @@ class EventWriter {
   // Must be set before an order on a perpetual contract is reported.
   void set_perpetuals(const PerpetualAttributeSource* perpetuals) { perpetuals_ = perpetuals; }
 
+  // Returns a writer in the same state, whose events go to `sink`.
+  [[nodiscard]] EventWriter RedirectedTo(EventSink& sink) const {
+    EventWriter other = *this;
+    other.sink_ = &sink;
+    return other;
+  }
+
   // ---- framing ----
 
   void BeginEntry(std::int64_t log_position, std::int64_t now_ns) {

@@ -26,7 +26,8 @@ struct SessionRow {
   std::uint64_t offset = 0;      // the last outgoing number minus the account's private sequence
   std::uint32_t closed_second = 0;
   std::uint16_t options = 0;
-  std::uint16_t needs_reset = 0;
+  std::uint8_t needs_reset = 0;
+  std::uint8_t has_evicted = 0;  // 1: the session took the place of another
 };
 
 struct ConnectionRow {

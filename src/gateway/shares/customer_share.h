@@ -49,8 +49,14 @@ enum class ShareLimit : std::uint8_t {
 inline constexpr std::array kShareLimitNames = {"orders",   "messages", "overhead", "ring",
                                                 "sessions", "unread",   "disk"};
 
-enum class SessionKind : std::uint8_t { kBinary, kFixOrders, kFixMarket, kUserStream };
-using SessionCounts = std::array<Counter, 4>;  // by SessionKind
+enum class SessionKind : std::uint8_t {
+  kBinary,
+  kFixOrders,
+  kFixMarket,
+  kFixDropCopy,
+  kUserStream
+};
+using SessionCounts = std::array<Counter, 5>;  // by SessionKind
 
 class CustomerShares;
 

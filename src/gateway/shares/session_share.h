@@ -42,6 +42,7 @@ class SessionShare {
   CustomerShare* share_ = nullptr;
   CustomerShare* unfunded_ = nullptr;  // set while the session also counts in the common share
   std::size_t kind_ = 0;
+  std::size_t port_ = 0;  // the kind under which all sessions of its port count
   std::size_t unread_bytes_ = 0;
 };
 

@@ -357,6 +357,11 @@ class HistoryView {
   // The newest order with this client order id, open or not.
   [[nodiscard]] virtual std::optional<StoredOrder> OrderByClientId(
       AccountId account, SymbolId symbol, std::string_view client_order_id) const = 0;
+  // Also finds an order whose client order id a replace or an amend has since changed.
+  [[nodiscard]] virtual std::optional<StoredOrder> OrderOnceNamed(
+      AccountId account, SymbolId symbol, std::string_view client_order_id) const {
+    return OrderByClientId(account, symbol, client_order_id);
+  }
   // Sorted by order id. The time bounds apply to the creation time.
   [[nodiscard]] virtual std::vector<StoredOrder> Orders(AccountId account, SymbolId symbol,
                                                         const HistoryRange& range) const = 0;
@@ -470,7 +475,7 @@ class History {
  public:
   virtual ~History() = default;
   virtual void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) = 0;
-  // A cheaper Ask, for a query that calls only Order, OrderByClientId and status.
+  // A cheaper Ask, for a query that calls only Order, OrderByClientId, OrderOnceNamed and status.
   virtual void AskForOrders(std::int64_t log_position,
                             std::function<void(const HistoryView&)> query) {
     Ask(log_position, std::move(query));

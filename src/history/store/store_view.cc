@@ -107,8 +107,8 @@ std::optional<StoredOrder> StoreView::Order(AccountId account, SymbolId symbol,
   return order;
 }
 
-std::optional<StoredOrder> StoreView::OrderByClientId(AccountId account, SymbolId symbol,
-                                                      std::string_view client_order_id) const {
+std::optional<StoredOrder> StoreView::OrderOnceNamed(AccountId account, SymbolId symbol,
+                                                     std::string_view client_order_id) const {
   std::string value;
   if (client_order_id.empty() || client_order_id.size() > limits::kMaxClientOrderIdBytes ||
       !GetNewest(HistoryKey::OfClientId(account, symbol, client_order_id), value)) {
@@ -119,7 +119,12 @@ std::optional<StoredOrder> StoreView::OrderByClientId(AccountId account, SymbolI
     Record(status);
     return std::nullopt;
   }
-  auto order = Order(account, symbol, id.order_id);
+  return Order(account, symbol, id.order_id);
+}
+
+std::optional<StoredOrder> StoreView::OrderByClientId(AccountId account, SymbolId symbol,
+                                                      std::string_view client_order_id) const {
+  auto order = OrderOnceNamed(account, symbol, client_order_id);
   // Once an amend has changed the client id, the old id no longer finds the order.
   return order && order->client_order_id == client_order_id ? order : std::nullopt;
 }

@@ -44,6 +44,8 @@ class StoreView final : public HistoryView {
   }
   [[nodiscard]] std::optional<StoredOrder> Order(AccountId account, SymbolId symbol,
                                                  OrderId order_id) const override;
+  [[nodiscard]] std::optional<StoredOrder> OrderOnceNamed(
+      AccountId account, SymbolId symbol, std::string_view client_order_id) const override;
   [[nodiscard]] std::optional<StoredOrder> OrderByClientId(
       AccountId account, SymbolId symbol, std::string_view client_order_id) const override;
   [[nodiscard]] std::vector<StoredOrder> Orders(AccountId account, SymbolId symbol,
