@@ -26,6 +26,7 @@
 #include "lockstep/contracts.h"
 #include "lockstep/market_data.h"
 #include "lockstep/orders.h"
+#include "lockstep/wallets.h"
 
 namespace lockstep::sdk {
 
@@ -142,6 +143,15 @@ class Client {
   OrderResponse CancelOrder(std::string_view symbol, const OrderRef& order);
   void CancelOrder(std::string_view symbol, const OrderRef& order, OrderHandler done);
 
+  OrderResponse CancelOrderIf(std::string_view symbol, const OrderRef& order,
+                              OrderCancelRestriction restriction);
+  void CancelOrderIf(std::string_view symbol, const OrderRef& order,
+                     OrderCancelRestriction restriction, OrderHandler done);
+
+  // The response describes the new order. Its `cancelled_count` tells whether the old one is gone.
+  OrderResponse CancelReplace(const OrderCancelReplace& request);
+  void CancelReplace(const OrderCancelReplace& request, OrderHandler done);
+
   // Cancels all open orders of the account on the symbol.
   OrderResponse CancelAll(std::string_view symbol);
   void CancelAll(std::string_view symbol, OrderHandler done);
@@ -171,6 +181,10 @@ class Client {
   // Returns at most 1,000 orders.
   OrdersResponse OpenOrders(std::string_view symbol);
   BalancesResponse Balances();
+
+  // Needs the TRANSFER permission; for the futures wallet, TRADE is enough. Only `outcome`,
+  // `reason`, `request_id` and `is_replayed` of the response apply.
+  OrderResponse Transfer(const WalletTransfer& transfer);
 
   // ---- perpetual contracts; only `outcome` and `reason` of an OrderResponse apply ----
 

@@ -5,6 +5,7 @@
 // Threads: any; these are values.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -33,6 +34,7 @@ enum class TimeInForce : std::uint8_t {
   kGoodTillCancel = 1,
   kImmediateOrCancel = 2,
   kFillOrKill = 3,
+  kGoodTillDate = 4,  // until NewOrder::expire_time; only for perpetual contracts
 };
 
 enum class SelfTradePrevention : std::uint8_t {
@@ -111,6 +113,8 @@ struct NewOrder {
   // Close-position order: a reducing conditional order without a quantity, which closes the whole
   // position when it triggers.
   bool closes_holding = false;
+  // When a kGoodTillDate order expires. A conditional order without a limit price may have one too.
+  std::chrono::sys_seconds expire_time = {};
 };
 
 // An order list: orders that are placed together on one symbol. Cancelling one cancels all.
@@ -132,6 +136,21 @@ struct OrderList {
 struct OrderRef {
   std::uint64_t order_id = 0;
   std::string client_order_id;
+};
+
+// A cancel of an order in any other status is rejected with CANCEL_RESTRICTED.
+enum class OrderCancelRestriction : std::uint8_t {
+  kNone = 0,
+  kOnlyNew = 1,
+  kOnlyPartiallyFilled = 2
+};
+
+// Cancels a spot order and places another on the same symbol. No other request runs in between.
+struct OrderCancelReplace {
+  OrderRef cancel = {};
+  NewOrder order = {};  // its request_id identifies the whole request
+  OrderCancelRestriction restriction = OrderCancelRestriction::kNone;
+  bool allow_failure = false;  // places the new order even if the cancel fails
 };
 
 enum class Outcome : std::uint8_t {
@@ -156,7 +175,8 @@ struct OrderAnswer {
   OrderStatus status = OrderStatus::kUnknown;
   Decimal executed_quantity;
   Decimal executed_quote;
-  // For CancelAll: the number of cancelled orders.
+  // For CancelAll: the number of cancelled orders. For CancelReplace: 1 if the old order was
+  // cancelled, which can also be so with kRejected.
   std::uint64_t cancelled_count = 0;
   // For PlaceOrderList. `order_id` is then the id of the first order (the working order, if any);
   // the other orders have the following ids.
@@ -246,7 +266,8 @@ struct OrdersAnswer {
 struct Balance {
   std::string asset;
   Decimal free;
-  Decimal locked;  // locked by open orders
+  Decimal locked;            // locked by open orders
+  std::string cluster = {};  // empty: the cluster of ClientOptions::nodes
 };
 
 // Standard name: BalancesResponse.

@@ -9,6 +9,7 @@
 #include "lockstep/decimal.h"      // IWYU pragma: export
 #include "lockstep/market_data.h"  // IWYU pragma: export
 #include "lockstep/orders.h"       // IWYU pragma: export
+#include "lockstep/wallets.h"      // IWYU pragma: export
 
 namespace lockstep::sdk {
 

@@ -75,7 +75,8 @@ struct ClusterClientHandlers {
   // Returns the last private sequence that the caller has processed. Each new connection requests
   // the later events. If the function is null or returns nullopt, missed events are not requested.
   std::function<std::optional<std::uint64_t>()> last_private_sequence;
-  // Called for each row of a query, in order, just before its outcome.
+  // Called for each row of a query, in order, just before its outcome. The row of a CancelReplace is
+  // the report of its cancel, which may come more than once.
   std::function<void(const RequestId& id, std::span<const std::byte> message)> on_row = {};
   // Called for market data, SubscribeAck, LogonAck, ResendEnd, HoldingUpdate and MarginCall, in
   // arrival order.

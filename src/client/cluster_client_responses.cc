@@ -19,6 +19,7 @@
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllReport.h"
+#include "lockstep_sbe/CancelReplace.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FeeTier.h"
@@ -28,6 +29,7 @@
 #include "lockstep_sbe/LogonAck.h"
 #include "lockstep_sbe/NewLeaderEvent.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "lockstep_sbe/PricePosted.h"
 #include "lockstep_sbe/Query.h"
@@ -38,6 +40,7 @@
 #include "lockstep_sbe/SessionReject.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "net/address.h"
+#include "protocol/commands.h"
 #include "protocol/text/order_limit_text.h"
 
 namespace lockstep {
@@ -51,6 +54,15 @@ constexpr std::int64_t kSubscribeAgainNs = 200 * kNsPerMs;
 bool HasEnded(std::uint8_t order_status) {
   using Status = sbe::OrderStatus;
   return order_status != Status::NEW && order_status != Status::PARTIALLY_FILLED;
+}
+
+// Whether `message` rejects only the cancel of a CancelReplace, whose new order is still to come.
+bool RejectsOnlyCancel(const RequestInFlight& request, std::span<const std::byte> message) {
+  if (request.template_id != sbe::CancelReplace::sbeTemplateId() || request.has_cancelled) {
+    return false;
+  }
+  auto reject = As<sbe::Reject, 1>(message);
+  return reject && (reject->header().flags() & kEventLastOfCommand) == 0;
 }
 
 }  // namespace
@@ -114,6 +126,7 @@ void ClusterClient::HandleMessage(std::size_t node, std::span<const std::byte> m
     case sbe::FeeTier::sbeTemplateId():
     case sbe::ContractDefinition::sbeTemplateId():
     case sbe::PricePosted::sbeTemplateId():
+    case sbe::PaymentReport::sbeTemplateId():
     case sbe::BalanceRow::sbeTemplateId():
     case sbe::HoldingRow::sbeTemplateId():
     case sbe::FuturesWalletRow::sbeTemplateId():
@@ -179,6 +192,14 @@ void ClusterClient::HandleReport(std::size_t node, std::span<const std::byte> me
       request->template_id == sbe::PlaceOrderList::sbeTemplateId()) {
     return;
   }
+  if (request->template_id == sbe::CancelReplace::sbeTemplateId() && request->order_id == 0 &&
+      report->execType() != sbe::ExecType::NEW) {
+    request->has_cancelled = true;
+    if (handlers_.on_row) {
+      handlers_.on_row(id, message);
+    }
+    return;
+  }
   if (request->response_at == ResponseAt::kFirstEvent) {
     if (report->execType() != sbe::ExecType::TRADE) {
       Finish(node, id, Outcome::kExecuted, message);
@@ -197,7 +218,7 @@ void ClusterClient::HandleReply(std::size_t node, std::span<const std::byte> mes
   CheckProbeResult(node, message);
   const auto source = SourceOfReply(message);
   RequestInFlight* request = source ? in_flight_.Find(source->request) : nullptr;
-  if (request == nullptr) {
+  if (request == nullptr || RejectsOnlyCancel(*request, message)) {
     return;
   }
   const RequestId id = source->request;

@@ -9,15 +9,18 @@
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/CancelOrder.h"
+#include "lockstep_sbe/CancelReplace.h"
 #include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/CreateAccount.h"
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/Deposit.h"
+#include "lockstep_sbe/InternalTransfer.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/ReplaceOrder.h"
+#include "lockstep_sbe/TransferOut.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 #include "protocol/request_window.h"
@@ -40,6 +43,28 @@ void PutListed(const NewOrderFields& fields, sbe::ListedOrder& order) {
       .orderType(static_cast<std::uint8_t>(fields.order_type))
       .timeInForce(static_cast<std::uint8_t>(fields.time_in_force))
       .selfTradePrevention(static_cast<std::uint8_t>(fields.self_trade_prevention));
+}
+
+template <class Codec>
+void PutOrder(const NewOrderFields& fields, Codec& codec) {
+  codec.price(fields.price_ticks).quantity(fields.quantity_lots);
+  codec.quoteQuantity(fields.quote_quantity).symbol(fields.symbol).side(fields.side);
+  codec.orderType(fields.order_type).timeInForce(fields.time_in_force);
+  codec.selfTradePrevention(fields.self_trade_prevention);
+  // Truncate to one byte over the limit, so that the exchange still rejects the id with a reason.
+  codec.putClientOrderId(fields.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
+  AppendAttributes({.stop_price = fields.stop_price_ticks,
+                    .trailing_delta = fields.trailing_delta,
+                    .peg = fields.peg,
+                    .display_quantity = fields.display_lots,
+                    .holding_side = static_cast<std::uint8_t>(fields.holding_side),
+                    .reduce_only = fields.reduce_only,
+                    .on_mark = fields.on_mark,
+                    .post_only = fields.post_only,
+                    .price_protect = fields.price_protect,
+                    .ends_with_position = fields.ends_with_position,
+                    .expires_s = fields.expires_s},
+                   codec);
 }
 
 }  // namespace
@@ -106,24 +131,7 @@ std::span<const std::byte> CommandBuilder::End(Codec& codec) const {
 
 std::span<const std::byte> CommandBuilder::NewOrder(const NewOrderFields& fields) {
   auto codec = BeginOrderCommand<sbe::NewOrder>();
-  codec.price(fields.price_ticks).quantity(fields.quantity_lots);
-  codec.quoteQuantity(fields.quote_quantity).symbol(fields.symbol).side(fields.side);
-  codec.orderType(fields.order_type).timeInForce(fields.time_in_force);
-  codec.selfTradePrevention(fields.self_trade_prevention);
-  // Truncate to one byte over the limit, so that the exchange still rejects the id with a reason.
-  codec.putClientOrderId(fields.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
-  AppendAttributes({.stop_price = fields.stop_price_ticks,
-                    .trailing_delta = fields.trailing_delta,
-                    .peg = fields.peg,
-                    .display_quantity = fields.display_lots,
-                    .holding_side = static_cast<std::uint8_t>(fields.holding_side),
-                    .reduce_only = fields.reduce_only,
-                    .on_mark = fields.on_mark,
-                    .post_only = fields.post_only,
-                    .price_protect = fields.price_protect,
-                    .ends_with_position = fields.ends_with_position,
-                    .expires_s = fields.expires_s},
-                   codec);
+  PutOrder(fields, codec);
   return End(codec);
 }
 
@@ -149,12 +157,23 @@ std::span<const std::byte> CommandBuilder::PlaceOrderList(const OrderListFields&
   return End(codec);
 }
 
-std::span<const std::byte> CommandBuilder::CancelOrder(std::uint32_t symbol,
-                                                       const OrderRef& order) {
+std::span<const std::byte> CommandBuilder::CancelOrder(std::uint32_t symbol, const OrderRef& order,
+                                                       std::uint8_t restriction) {
   auto codec = BeginOrderCommand<sbe::CancelOrder>();
-  codec.orderId(order.order_id).symbol(symbol);
+  codec.orderId(order.order_id).symbol(symbol).reserved(restriction);
   codec.putOrigClientOrderId(order.client_order_id);
   codec.putClientOrderId(std::string_view{});
+  return End(codec);
+}
+
+std::span<const std::byte> CommandBuilder::CancelReplace(const CancelReplaceFields& fields) {
+  auto codec = BeginOrderCommand<sbe::CancelReplace>();
+  codec.cancelOrderId(fields.cancel.order_id).reserved8(fields.restriction);
+  codec.mode(fields.allow_failure ? sbe::CancelReplaceMode::ALLOW_FAILURE
+                                  : sbe::CancelReplaceMode::STOP_ON_FAILURE);
+  codec.putCancelClientOrderId(
+      fields.cancel.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
+  PutOrder(fields.order, codec);
   return End(codec);
 }
 
@@ -198,6 +217,22 @@ std::span<const std::byte> CommandBuilder::ChangeHolding(std::uint32_t symbol,
                                                          sbe::HoldingSide::Value side) {
   auto codec = BeginOrderCommand<sbe::ChangeHolding>();
   codec.value(value).symbol(symbol).change(change).side(side);
+  return End(codec);
+}
+
+std::span<const std::byte> CommandBuilder::TransferOut(std::uint32_t asset, std::int64_t amount,
+                                                       std::string_view cluster) {
+  auto codec = BeginOrderCommand<sbe::TransferOut>();
+  codec.amount(amount).asset(asset).putTarget(cluster);
+  return End(codec);
+}
+
+std::span<const std::byte> CommandBuilder::InternalTransfer(std::uint32_t asset,
+                                                            std::int64_t amount, std::uint32_t from,
+                                                            std::uint64_t to) {
+  // Not sequenced, because the payer's account stores the result.
+  auto codec = BeginCommand<sbe::InternalTransfer>();
+  codec.targetAccount(to).amount(amount).asset(asset).reserved(from);
   return End(codec);
 }
 

@@ -68,6 +68,13 @@ struct OrderRef {
   std::string_view client_order_id = {};
 };
 
+struct CancelReplaceFields {
+  OrderRef cancel = {};
+  NewOrderFields order = {};
+  std::uint8_t restriction = 0;  // as for CancelOrder
+  bool allow_failure = false;
+};
+
 struct SymbolFields {
   std::uint32_t symbol = 0;
   std::string_view name = {};  // at most 16 bytes
@@ -102,7 +109,10 @@ class CommandBuilder {
 
   std::span<const std::byte> NewOrder(const NewOrderFields& fields);
   std::span<const std::byte> PlaceOrderList(const OrderListFields& fields);
-  std::span<const std::byte> CancelOrder(std::uint32_t symbol, const OrderRef& order);
+  // `restriction`: 1 cancels only a NEW order, and 2 only a PARTIALLY_FILLED one.
+  std::span<const std::byte> CancelOrder(std::uint32_t symbol, const OrderRef& order,
+                                         std::uint8_t restriction = 0);
+  std::span<const std::byte> CancelReplace(const CancelReplaceFields& fields);
   std::span<const std::byte> CancelAll(std::uint32_t symbol);
   std::span<const std::byte> CancelAllAfter(std::uint32_t countdown_ms, std::uint32_t contract = 0);
   // `new_quantity_lots` is the new total, including the executed part. The order keeps its time
@@ -115,6 +125,11 @@ class CommandBuilder {
                                           std::int64_t new_quantity_lots);
   std::span<const std::byte> ChangeHolding(std::uint32_t symbol, sbe::HoldingChange::Value change,
                                            std::int64_t value, sbe::HoldingSide::Value side);
+  std::span<const std::byte> TransferOut(std::uint32_t asset, std::int64_t amount,
+                                         std::string_view cluster);
+  // The account 0 is the sender's.
+  std::span<const std::byte> InternalTransfer(std::uint32_t asset, std::int64_t amount,
+                                              std::uint32_t from, std::uint64_t to);
 
   std::span<const std::byte> CreateAsset(std::uint32_t asset, std::string_view name,
                                          std::uint8_t scale);

@@ -35,6 +35,7 @@ struct RequestInFlight {
   std::int64_t sent_ns = 0;  // 0: still to be sent to the target
   std::size_t sent_to = SIZE_MAX;
   bool was_sent = false;
+  bool has_cancelled = false;  // a CancelReplace whose cancel has been reported
   int open_attempts = 0;
   std::uint64_t order_id = 0;                     // the new order; 0: none, or unknown
   std::vector<std::vector<std::byte>> rows = {};  // a query's rows, from the node `sent_to`

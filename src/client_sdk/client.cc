@@ -63,6 +63,23 @@ OrderCommand PlaceListCommand(const OrderList& list) {
           }};
 }
 
+OrderCommand CancelReplaceCommand(const OrderCancelReplace& request) {
+  OrderCommand command = PlaceCommand(request.order);
+  command.prepare = [request](const Symbol& symbol, std::string& reason) -> Build {
+    const auto order = ToFields(request.order, symbol, reason);
+    if (!order) {
+      return nullptr;
+    }
+    const CancelReplaceFields fields{
+        .cancel = {request.cancel.order_id, request.cancel.client_order_id},
+        .order = *order,
+        .restriction = static_cast<std::uint8_t>(request.restriction),
+        .allow_failure = request.allow_failure};
+    return [fields](CommandBuilder& commands) { return commands.CancelReplace(fields); };
+  };
+  return command;
+}
+
 // A command for one order of the symbol. `make` receives the order's ids.
 template <class Make>
 OrderCommand CommandOn(std::string_view symbol, const OrderRef& order, Make make) {
@@ -75,13 +92,15 @@ OrderCommand CommandOn(std::string_view symbol, const OrderRef& order, Make make
           }};
 }
 
-OrderCommand CancelCommand(std::string_view symbol, const OrderRef& order) {
-  return CommandOn(symbol, order,
-                   [](const Symbol& info, const lockstep::OrderRef& ref, std::string&) -> Build {
-                     return [id = info.id.value(), ref](CommandBuilder& commands) {
-                       return commands.CancelOrder(id, ref);
-                     };
-                   });
+OrderCommand CancelCommand(std::string_view symbol, const OrderRef& order,
+                           OrderCancelRestriction restriction = OrderCancelRestriction::kNone) {
+  return CommandOn(
+      symbol, order,
+      [restriction](const Symbol& info, const lockstep::OrderRef& ref, std::string&) -> Build {
+        return [id = info.id.value(), ref, restriction](CommandBuilder& commands) {
+          return commands.CancelOrder(id, ref, static_cast<std::uint8_t>(restriction));
+        };
+      });
 }
 
 OrderCommand CancelAllCommand(std::string_view symbol) {
@@ -221,6 +240,22 @@ void Client::CancelOrder(std::string_view symbol, const OrderRef& order, OrderHa
   impl_->Start(CancelCommand(symbol, order), std::move(done));
 }
 
+OrderResponse Client::CancelOrderIf(std::string_view symbol, const OrderRef& order,
+                                    OrderCancelRestriction restriction) {
+  return impl_->Run(CancelCommand(symbol, order, restriction));
+}
+void Client::CancelOrderIf(std::string_view symbol, const OrderRef& order,
+                           OrderCancelRestriction restriction, OrderHandler done) {
+  impl_->Start(CancelCommand(symbol, order, restriction), std::move(done));
+}
+
+OrderResponse Client::CancelReplace(const OrderCancelReplace& request) {
+  return impl_->Run(CancelReplaceCommand(request));
+}
+void Client::CancelReplace(const OrderCancelReplace& request, OrderHandler done) {
+  impl_->Start(CancelReplaceCommand(request), std::move(done));
+}
+
 OrderResponse Client::CancelAll(std::string_view symbol) {
   return impl_->Run(CancelAllCommand(symbol));
 }
@@ -314,6 +349,7 @@ BalancesResponse Client::Balances() {
     }
     all.last_sequences[cluster->name()] = operation.last_sequence;
     for (Balance& balance : operation.response.balances) {
+      balance.cluster = cluster->name();
       all.balances.push_back(std::move(balance));
     }
   }

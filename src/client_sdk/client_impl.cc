@@ -38,6 +38,7 @@ class OrderOperation final : public Operation {
     return message;
   }
   [[nodiscard]] ResponseAt response_at() const override { return response_at_; }
+  void OnRow(std::span<const std::byte> /*cancel*/) override { response.cancelled_count = 1; }
   void OnOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
                  const std::string& refusal) override {
     if (outcome == lockstep::Outcome::kMoved) {

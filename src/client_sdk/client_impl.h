@@ -34,6 +34,9 @@ struct OrderCommand {
       prepare;
 };
 
+// One cluster owns all contracts, so any contract identifies that cluster.
+[[nodiscard]] Listing FindAnyContract(ClusterDirectory& directory);
+
 class Client::Impl {
  public:
   Impl(const ClientHost& host, ClientOptions options)

@@ -89,6 +89,8 @@ void ClusterDirectory::HandleMap(const PartitionMap& map) {
     }
     if (!present.empty()) {
       present_ = std::move(present);
+      wallet_cluster_ =
+          map.custody_cluster.empty() ? map.clusters.front().name : map.custody_cluster;
     }
     for (const PlacedSymbol& symbol : map.symbols) {
       if (const auto owner = by_name_.find(symbol.cluster); owner != by_name_.end()) {
@@ -139,6 +141,13 @@ ClusterView* ClusterDirectory::AddCluster(const std::string& name,
     }
   }
   return cluster;
+}
+
+ClusterView* ClusterDirectory::FindCluster(const std::string& name) const {
+  const std::lock_guard lock(mutex_);
+  const auto found =
+      by_name_.find(name.empty() && !by_name_.contains(name) ? wallet_cluster_ : name);
+  return found == by_name_.end() ? nullptr : found->second;
 }
 
 void ClusterDirectory::SetOwner(const std::string& symbol, ClusterView* cluster,

@@ -65,6 +65,8 @@ class ClusterDirectory {
   [[nodiscard]] std::vector<ClusterView*> all_clusters() const;
   // Null: no owner was reported, as when there is only one cluster.
   [[nodiscard]] ClusterView* OwnerOf(const std::string& symbol) const;
+  // For the name, see WalletTransfer::cluster. Null: unknown.
+  [[nodiscard]] ClusterView* FindCluster(const std::string& name) const;
 
  private:
   struct Owner {
@@ -101,6 +103,7 @@ class ClusterDirectory {
   std::set<const ClusterView*> present_;
   std::map<std::string, ClusterView*, std::less<>> by_name_;
   std::map<std::string, ClusterView*> by_node_;  // by each of the node's addresses
+  std::string wallet_cluster_;  // the custody cluster, or else the first; empty: no map has arrived
   std::map<std::string, Owner, std::less<>> owners_;
   // These two are last because their threads use the other members.
   WorkQueue tasks_{"symbol-search", ThreadKind::kNormal, WorkQueue::kUnbounded,

@@ -28,31 +28,6 @@ namespace {
 
 using Change = sbe::HoldingChange;
 
-// One cluster owns all contracts, so any contract identifies that cluster.
-Listing FindAnyContract(ClusterDirectory& directory) {
-  Listing none;
-  if (ClusterSession::IsInHandler()) {
-    none.reason = kInHandler;
-    return none;
-  }
-  none.reason = "the exchange has no perpetual contract";
-  for (const bool reload : {false, true}) {
-    for (ClusterView* cluster : directory.clusters()) {
-      if (const std::string error = reload ? cluster->LoadReference() : ""; !error.empty()) {
-        none.outcome = Outcome::kNotExecuted;
-        none.reason = error;
-      }
-      const std::shared_ptr<const ReferenceData> reference = cluster->reference();
-      for (const auto& [id, symbol] : reference->symbols()) {
-        if (symbol.perpetual) {
-          return directory.Find(symbol.name);
-        }
-      }
-    }
-  }
-  return none;
-}
-
 // `scale`: the scale of the value in the message.
 OrderCommand ChangeCommand(std::string_view symbol, Change::Value change, Decimal value, int scale,
                            PositionSide side = PositionSide::kBoth) {
@@ -136,6 +111,30 @@ class PositionsOperation final : public Operation {
 };
 
 }  // namespace
+
+Listing FindAnyContract(ClusterDirectory& directory) {
+  Listing none;
+  if (ClusterSession::IsInHandler()) {
+    none.reason = kInHandler;
+    return none;
+  }
+  none.reason = "the exchange has no perpetual contract";
+  for (const bool reload : {false, true}) {
+    for (ClusterView* cluster : directory.clusters()) {
+      if (const std::string error = reload ? cluster->LoadReference() : ""; !error.empty()) {
+        none.outcome = Outcome::kNotExecuted;
+        none.reason = error;
+      }
+      const std::shared_ptr<const ReferenceData> reference = cluster->reference();
+      for (const auto& [id, symbol] : reference->symbols()) {
+        if (symbol.perpetual) {
+          return directory.Find(symbol.name);
+        }
+      }
+    }
+  }
+  return none;
+}
 
 OrderResponse Client::MoveToFuturesWallet(Decimal amount) {
   const Listing any = FindAnyContract(impl_->directory());

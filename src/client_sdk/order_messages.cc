@@ -6,6 +6,7 @@
 #include "client/wire.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllReport.h"
+#include "lockstep_sbe/CancelReplace.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Reject.h"
@@ -61,6 +62,11 @@ void ReadReplay(std::span<const std::byte> message, const SymbolInfo& symbol,
     return;
   }
   response.is_replayed = true;
+  if (replayed->commandTemplateId() == sbe::CancelReplace::sbeTemplateId() &&
+      replayed->cancelReason() == sbe::RejectReason::NONE &&
+      replayed->orderStatusRaw() != sbe::OrderStatus::NONE) {
+    response.cancelled_count = 1;
+  }
   if (replayed->reasonRaw() != sbe::RejectReason::NONE) {
     response.outcome = sdk::Outcome::kRejected;
     response.reason = NameOfReason(replayed->reasonRaw());
@@ -143,6 +149,12 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
     reason = "closes_holding needs a trigger, and no quantity";
     return std::nullopt;
   }
+  const std::int64_t expires_s = order.expire_time.time_since_epoch().count();
+  const bool has_date = order.time_in_force == sdk::TimeInForce::kGoodTillDate;
+  if (has_date != (expires_s != 0) || (has_date && !symbol.perpetual)) {
+    reason = "kGoodTillDate and expire_time need each other, and a perpetual contract";
+    return std::nullopt;
+  }
   const Peg peg{.is_opposite = order.peg == sdk::PegPrice::kOtherSide,
                 .offset = static_cast<std::uint8_t>(order.peg_offset)};
   const bool is_limit = order.type == sdk::OrderType::kLimit ||
@@ -152,7 +164,8 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
       .symbol = symbol.id.value(),
       .side = static_cast<sbe::Side::Value>(order.side),
       .order_type = static_cast<sbe::OrderType::Value>(order.type),
-      .time_in_force = is_limit ? static_cast<sbe::TimeInForce::Value>(order.time_in_force)
+      .time_in_force = is_limit && !has_date
+                           ? static_cast<sbe::TimeInForce::Value>(order.time_in_force)
                        : order.type == sdk::OrderType::kMarket ? sbe::TimeInForce::IOC
                                                                : sbe::TimeInForce::GTC,
       .price_ticks = *price,
@@ -168,7 +181,8 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
       .holding_side = static_cast<sbe::HoldingSide::Value>(order.holding_side),
       .reduce_only = order.reduce_only ||
                      (order.closes_holding && order.holding_side == sdk::PositionSide::kBoth),
-      .on_mark = order.trigger_on_mark};
+      .on_mark = order.trigger_on_mark,
+      .expires_s = expires_s};
 }
 
 std::optional<OrderListFields> ToFields(const sdk::OrderList& list, const SymbolInfo& symbol,
@@ -199,7 +213,8 @@ std::optional<OrderListFields> ToFields(const sdk::OrderList& list, const Symbol
 bool NeverRests(const sdk::NewOrder& order) {
   return order.type == sdk::OrderType::kMarket ||
          (order.type == sdk::OrderType::kLimit &&
-          order.time_in_force != sdk::TimeInForce::kGoodTillCancel);
+          order.time_in_force != sdk::TimeInForce::kGoodTillCancel &&
+          order.time_in_force != sdk::TimeInForce::kGoodTillDate);
 }
 
 void ReadOutcome(Outcome outcome, std::span<const std::byte> message, const SymbolInfo& symbol,
