@@ -201,7 +201,7 @@ inline constexpr std::array kRows = {
     // An edge moves funds to the cluster on which an order or a withdrawal needs them.
     CommandRow(ShapeOf<sbe::TransferOut>(1), kRulesOfTransfers, kTransfer,
                {kPermissionTransfer | kPermissionTrade | kPermissionWithdraw, kPermissionAdmin},
-               kNoMessage, kNoField, kNoField, kPasses),
+               kCustomerMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::TransferIn>(1), kRulesOfTransfers, kTransfer, {0, kPermissionAdmin},
                kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::TransferDone>(1), kRulesOfTransfers, kTransfer, {0, kPermissionAdmin},
@@ -241,7 +241,7 @@ inline constexpr std::array kRows = {
                {kPermissionWithdraw, kFinance | kConnectors}, kNoMessage, kNoField, kNoField,
                kHeld),
     CommandRow(ShapeOf<sbe::InternalTransfer>(0), kRulesOfCustody, kCustody,
-               {kPermissionTransfer, 0}, kNoMessage, kNoField,
+               {kPermissionTransfer, 0}, kCustomerMessage, kNoField,
                sbe::InternalTransfer::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::CollectFunds>(0), kRulesOfCustody, kCustody, {0, kFinance}, kNoMessage,
                kNoField, sbe::CollectFunds::targetAccountEncodingOffset(), kPasses),

@@ -119,6 +119,8 @@ inline constexpr std::uint32_t kRulesOfOrderStates = 9;
 inline constexpr std::uint32_t kRulesOfNetworks = 9;
 // Drop copies have places of their own, and may include sub-accounts.
 inline constexpr std::uint32_t kRulesOfFirmDropCopies = 9;
+// Binary and FIX orders can wait for funds from other clusters.
+inline constexpr std::uint32_t kRulesOfFundedSessions = 9;
 // A spot symbol can be delisted, and an asset can be renamed.
 inline constexpr std::uint32_t kRulesOfListingChanges = 9;
 // ApproveOpening, CreditOpening and SetDepositCutoff.

@@ -11,6 +11,13 @@ namespace lockstep {
 // CommandHeader flag in a NewOrder: if the free balance is insufficient, the sender may transfer
 // funds from the account's other clusters and resend the same request.
 inline constexpr std::uint16_t kCommandMayTransfer = 2;
+// CommandHeader flags since rules 9, for a request whose stored result is FUNDS_MISSING. With either,
+// the result is replayed and nothing executes. The second first makes it INSUFFICIENT_BALANCE.
+inline constexpr std::uint16_t kCommandReplaysShortfall = 32;
+inline constexpr std::uint16_t kCommandGivesUp = 64;
+
+// TransferOut's mayBeLess since rules 9: also send half of the free balance that would remain.
+inline constexpr std::uint8_t kTransferSplitsRest = 2;
 
 inline constexpr std::size_t kMaxClusterNameBytes = 32;
 

@@ -1,12 +1,21 @@
 #include "routing/partition_view.h"
 
+#include <utility>
+
 #include "lockstep_sbe/MoveReport.h"
 #include "protocol/entry.h"
+#include "routing/shortfall_board.h"
 
 namespace lockstep {
 
+PartitionView::PartitionView(std::string own)
+    : own_(std::move(own)), shortfalls_(std::make_unique<ShortfallBoard>()) {}
+
+PartitionView::~PartitionView() = default;
+
 void PartitionView::Set(std::shared_ptr<const PartitionState> state) {
   const std::lock_guard lock(mutex_);
+  shortfalls_->set_has_sources(state != nullptr && state->map().clusters.size() > 1);
   state_.swap(state);
 }
 

@@ -16,11 +16,12 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
-#include <utility>
 
 #include "routing/partition_state.h"
 
 namespace lockstep {
+
+class ShortfallBoard;
 
 class PartitionView {
  public:
@@ -41,7 +42,8 @@ class PartitionView {
   };
 
   // `own`: the name of this node's cluster.
-  explicit PartitionView(std::string own) : own_(std::move(own)) {}
+  explicit PartitionView(std::string own);
+  ~PartitionView();
   PartitionView(const PartitionView&) = delete;
   PartitionView& operator=(const PartitionView&) = delete;
 
@@ -49,6 +51,8 @@ class PartitionView {
   // Returns null if there is no map yet.
   [[nodiscard]] std::shared_ptr<const PartitionState> state() const;
   [[nodiscard]] const std::string& own() const { return own_; }
+  // What this node's orders need from the other clusters.
+  [[nodiscard]] ShortfallBoard& shortfalls() const { return *shortfalls_; }
 
   // Records a migrating symbol's state from the node's own log. `report` is a MoveReport.
   void OnMoveReport(std::span<const std::byte> report);
@@ -67,6 +71,7 @@ class PartitionView {
   [[nodiscard]] InLog FindInLog(std::uint32_t symbol_id) const;
 
   const std::string own_;
+  const std::unique_ptr<ShortfallBoard> shortfalls_;
   mutable std::mutex mutex_;  // held only for short copies and look-ups
   std::shared_ptr<const PartitionState> state_;
   std::atomic<bool> has_migrations_{false};

@@ -346,7 +346,9 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
   if (event.own && !event.is_query_response && !is_due_work) {
     const bool is_held = (permissions_ & kPermissionAdmin) != 0 && commands_.HoldForOffsite(event);
     commands_.OnCommandEvent(event);
-    if (is_held) {
+    // A client would take the number of a sub-account's BalanceUpdate for one of its own.
+    if (is_held || (event.account != account_ && event.private_sequence != 0 &&
+                    commands_.answered_template_id() == sbe::InternalTransfer::sbeTemplateId())) {
       return;
     }
   }

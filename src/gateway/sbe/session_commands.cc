@@ -6,6 +6,7 @@
 
 #include "base/time_units.h"
 #include "gateway/event_headers.h"
+#include "gateway/funding/customer_transfers.h"
 #include "gateway/sbe/client_message.h"
 #include "gateway/sbe/session.h"
 #include "gateway/shares/customer_share.h"
@@ -40,16 +41,21 @@ bool AdjustsBalance(std::uint16_t template_id) {
          template_id == sbe::Withdraw::sbeTemplateId();
 }
 
-// Returns an empty text if a key with these permissions may send the command.
-std::string_view WhyDenied(std::span<const std::byte> command, std::uint32_t permissions,
-                           const GatewayLimits& limits) {
+// Returns an empty text if a key with these permissions may send the command. Completes a transfer.
+std::string_view WhyDenied(std::span<std::byte> command, AccountId account,
+                           std::uint32_t permissions, const SessionServices& services) {
   const std::uint16_t template_id = ReadMessageHeader(command).template_id;
+  if (template_id == sbe::TransferOut::sbeTemplateId() ||
+      template_id == sbe::InternalTransfer::sbeTemplateId()) {
+    return AdmitCustomerTransfer(
+        command, {account, permissions, services.authenticator.keys(), services.partition});
+  }
   if (IsAdminCommand(template_id)) {
     // The narrower roles work only in the admin API, which completes their actions.
     if (!OperatorMaySend(command, permissions & kPermissionAdmin)) {
       return "this key lacks the ADMIN permission";
     }
-    return limits.adjustments_need_admin_api && AdjustsBalance(template_id)
+    return services.limits.adjustments_need_admin_api && AdjustsBalance(template_id)
                ? "credits and debits may need a second operator: use the admin API"
                : "";
   }
@@ -130,7 +136,8 @@ void SessionCommands::OnCommand(std::span<std::byte> message) {
     // Only a gateway may append an OperatorStamp.
     message = message.first(kMessageHeaderBytes + ReadMessageHeader(message).block_length);
   }
-  if (const std::string_view text = WhyDenied(message, session_.permissions_, services_.limits);
+  if (const std::string_view text =
+          WhyDenied(message, session_.account_, session_.permissions_, services_);
       !text.empty()) {
     if (audited) {
       services_.audited->RecordRejection(session_.sender(), message, Error::PERMISSION_DENIED,
@@ -251,6 +258,9 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
   }
   command.is_sequenced = IsSequenced(message);
   Origin from = session_.origin();
+  if (template_id == sbe::InternalTransfer::sbeTemplateId()) {
+    from.account = PayerOfInternalTransfer(message);
+  }
   std::uint64_t only_in = Leadership::kNoIngressEpoch;
   if (command.is_sequenced) {
     from.flags = services_.rules < kRulesOfSequencedRequests ? 0 : kCommandIsSequenced;
@@ -367,6 +377,7 @@ void SessionCommands::OnCommandEvent(const PrivateEvent& event) {
     return;
   }
   answered_position_ = event.position;
+  answered_template_id_ = oldest->template_id;
   answered_command_index_ = event.command_index;
   if (is_answered(*oldest)) {
     ReleaseFromSeries(*oldest);

@@ -54,6 +54,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
 
   // Stops tracking the command that this event responds to.
   void OnCommandEvent(const PrivateEvent& event);
+  [[nodiscard]] std::uint16_t answered_template_id() const { return answered_template_id_; }
   // Call before OnCommandEvent. Returns true if the event responds to a credit or a
   // debit, and will be sent once the second site has its entry. Later responses overtake it.
   [[nodiscard, gnu::noinline]] bool HoldForOffsite(const PrivateEvent& event);
@@ -113,9 +114,10 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   Session& session_;
   SessionServices& services_;
   CommandTable<SentCommand> commands_;
-  // Position and command index of the last answered command.
+  // Position, command index and template of the last answered command.
   std::int64_t answered_position_ = -1;
   std::uint16_t answered_command_index_ = 0;
+  std::uint16_t answered_template_id_ = 0;
   // A command that waits for the audit log or for its series, or is queued behind one that does.
   struct Held {
     std::vector<std::byte> message;

@@ -33,6 +33,9 @@ std::string ToJson(const TransferList& list) {
       json.EndObject();
     });
     json.Field("more", list.more);
+    if (list.has_shortfalls) {
+      json.Field("hasShortfalls", true);
+    }
   });
 }
 
@@ -62,6 +65,7 @@ Result<TransferList> ParseTransferList(std::string_view json) {
           transfer.was_refused = item.Flag("wasRefused");
         });
         list.more = from.Flag("more");
+        list.has_shortfalls = from.Flag("hasShortfalls");
         return Status::Ok();
       });
 }
@@ -73,6 +77,7 @@ Result<std::vector<TransferResult>> ParseTransferResults(std::string_view json) 
       TransferResult& result = results.emplace_back();
       result.number = static_cast<std::uint64_t>(item.Number("number"));
       item.Take("next", result.next);
+      item.Take("units", result.units);
       result.state = item.Text("state");
     });
     return Status::Ok();

@@ -41,6 +41,7 @@ struct TransferList {
   std::vector<ClusterPair> clusters;
   std::vector<ListedTransfer> transfers;
   bool more = false;
+  bool has_shortfalls = false;  // orders wait here for funds that no Coordinator is fetching yet
 };
 [[nodiscard]] std::string ToJson(const TransferList& list);
 [[nodiscard]] Result<TransferList> ParseTransferList(std::string_view json);
@@ -51,6 +52,7 @@ struct TransferResult {
   std::uint64_t number = 0;
   std::uint64_t next = 0;
   std::string state;
+  std::int64_t units = 0;  // that a TransferOut has sent
 };
 // {"results":[…]}; other members are ignored.
 [[nodiscard]] Result<std::vector<TransferResult>> ParseTransferResults(std::string_view json);

@@ -25,6 +25,8 @@
 
 namespace lockstep {
 
+class PartitionView;
+
 // The engine's response to one command.
 struct StepOutcome {
   sbe::RejectReason::Value reason = sbe::RejectReason::NONE;
@@ -33,7 +35,7 @@ struct StepOutcome {
   bool replayed = false;
   bool already_applied = false;         // for Deposit and Withdraw
   std::optional<AssetBalance> balance;  // for Deposit and Withdraw
-  std::uint64_t count = 0;              // cancelled orders, remaining positions, or a PaymentState
+  std::uint64_t count = 0;  // cancelled orders, remaining positions, sent units or a PaymentState
   struct Transfer {
     std::uint64_t number = 0;
     std::uint64_t next = 0;  // the number that the target expects next
@@ -60,6 +62,7 @@ struct AdminAction {
   std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_response;
   // Optional: returns an error for a step's outcome, instead of the usual one or of a success.
   std::function<std::optional<ApiError>(const StepOutcome& outcome)> explain;
+  bool tolerates_rejects = false;  // write_response is called all the same, and reports them
 };
 
 struct ActionRequest {
@@ -68,6 +71,7 @@ struct ActionRequest {
   AccountId account;       // the operator's account
   AccountId main_account;  // identifies the operator, who may have several accounts
   std::int64_t received_ns = 0;
+  const PartitionView* partition = nullptr;  // null: there are no other clusters
 };
 
 // Builds a single-command action, without a response writer.

@@ -76,6 +76,8 @@ enum class AdminEndpointId : std::uint8_t {
   kPreviewSymbol,
   kTerms,
   kCopyTerms,
+  kTransfersOut,
+  kShortfalls,
 };
 
 // Where a Coordinator sends a request.
