@@ -100,7 +100,9 @@ def walk_accounts(call):
     call("PUT", "fees/tier", tier=1, asset="USDT", volume=1_000_000, makerFee="0.0008", takerFee="0.0009")
     assert [tier["tier"] for tier in call("GET", "fees")] == [1]
     call("PUT", "fees/tier", 400, tier=10, asset="USDT", volume=0)
-    assert call("POST", "terms", terms=call("GET", "terms")["terms"])["rows"] > 1
+    page = call("GET", "terms", **{"from": 0})
+    assert call("POST", "terms", terms=page["terms"])["rows"] > 1
+    assert call("GET", "terms", revision=page["revision"])["terms"] == ""
     call("POST", "terms", 400, terms="FEES,7")
 
 
