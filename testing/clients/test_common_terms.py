@@ -7,7 +7,8 @@ import pytest
 import requests
 from exchange import wait_until
 from fix_exchange import FixClusters
-from rest import Rest
+from rest import Rest, now_ms
+from sleeping_machine import HOUR_S, SleepingMachine
 
 MAKER = 1
 ORDER = {"symbol": "BTCUSDT", "type": "LIMIT", "timeInForce": "GTC", "quantity": 1, "price": 1_000}
@@ -40,6 +41,30 @@ def test_a_rebate_follows_its_order_and_a_later_change_comes_back():
         wait_until(lambda: terms_of(clusters, "A") == terms_of(clusters, "B"))
         assert at(clusters, "B", "maker").signed("GET", "/api/v3/account")["tradeGroupId"] == 3
         assert ",-100," not in terms_of(clusters, "A")
+
+
+def test_the_volumes_of_idle_clusters_add_up_to_a_tier(tmp_path, monkeypatch):
+    machine = SleepingMachine(tmp_path)
+    for name in ("LD_PRELOAD", "LOCKSTEP_TEST_CLOCK"):
+        monkeypatch.setenv(name, machine.environment[name])
+    with FixClusters(nodes=1) as clusters:
+        def ask(cluster, account, method, path, **parameters):
+            return at(clusters, cluster, account).signed(method, path, timestamp=now_ms() + machine.ahead_ms(), **parameters)
+
+        def taker_fees():
+            return {Decimal(ask(name, "taker", "GET", "/api/v3/account/commission", symbol=symbol)["standardCommission"]["taker"])
+                    for name, (symbol, _) in clusters.symbols.items()}
+
+        ask("A", "admin", "PUT", "/admin/v1/fees/tier", tier=1, asset="USDT", volume=1_500, makerFee=0, takerFee="0.0002")
+        wait_until(lambda: ask("B", "admin", "GET", "/admin/v1/fees"))
+        for name, (symbol, _) in clusters.symbols.items():
+            for account, side in (("maker", "SELL"), ("taker", "BUY")):
+                ask(name, account, "POST", "/api/v3/order", **ORDER | {"symbol": symbol, "side": side})
+        standard = taker_fees()
+        machine.sleep(24 * HOUR_S)
+        wait_until(lambda: taker_fees() == {Decimal("0.0002")} != standard)
+        machine.sleep(30 * 24 * HOUR_S)
+        wait_until(lambda: taker_fees() == standard)
 
 
 class MakerOnlyOnA(FixClusters):
