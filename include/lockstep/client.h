@@ -51,6 +51,13 @@ enum class Transport : std::uint8_t {
   kWebSocket = 2,
 };
 
+// Which orders a cluster cancels when it loses the client's connection to its leader.
+enum class CancelOnDisconnectScope : std::uint8_t {
+  kNone = 0,
+  kAccount = 1,     // all of the account's orders on that cluster
+  kConnection = 2,  // the orders that this Client has placed there; needs rules 9
+};
+
 struct ClientOptions {
   // Where to find the exchange: the Coordinator as http://host:port (a comma-separated list for
   // several), or the nodes of one cluster, or a standalone exchange. If both are set, the client
@@ -91,6 +98,11 @@ struct ClientOptions {
   // Receives the account's position events in perpetual contracts, in order and at most once. They
   // are not resent: call Positions after a lost connection. Null: no events.
   std::function<void(const HoldingEvent&)> on_holding;
+
+  // Applies on every cluster that the client meets, and needs the TRADE permission. A failover and a
+  // symbol's migration cancel the orders too: see Execution::cancel_reason. Later orders are
+  // protected again, with no further step.
+  CancelOnDisconnectScope cancel_on_disconnect = CancelOnDisconnectScope::kNone;
 };
 
 struct ClientStatistics {
@@ -158,7 +170,8 @@ class Client {
 
   // A dead man's switch: cancels all open orders of the account, on all symbols, after `countdown`.
   // Call it again before each countdown expires; 0 turns it off. The call fails if any cluster does
-  // not confirm, but the countdown still runs on the other clusters.
+  // not confirm, but the countdown still runs on the other clusters. A cluster that the client meets
+  // later gets the remaining time before its first order.
   OrderResponse CancelAllAfter(std::chrono::milliseconds countdown);
 
   // `quantity` is the new total, including the executed part, and must be smaller than before. The

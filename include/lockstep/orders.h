@@ -235,6 +235,8 @@ struct Execution {
   Decimal profit;               // the realised PnL of a kTrade
   // Why the order expired: a name from the protocol, such as FILL_LIMIT. Otherwise empty.
   std::string expiry_reason = {};
+  // Why the order was cancelled, such as CANCEL, DISCONNECT or MIGRATION. Otherwise empty.
+  std::string cancel_reason = {};
 };
 
 struct OpenOrder {

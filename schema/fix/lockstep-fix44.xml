@@ -58,6 +58,7 @@
       <field name="CancelOnDisconnect" required="N"/>
       <field name="DropCopyFlag" required="N"/>
       <field name="SessionsOnAllClusters" required="N"/>
+      <field name="CancelOwnOrdersOnly" required="N"/>
     </message>
     <message name="BusinessMessageReject" msgtype="j" msgcat="app">
       <field name="RefSeqNum" required="N"/>
@@ -513,5 +514,6 @@
       <value enum="6" description="TRANSFER"/>
     </field>
     <field number="25015" name="OrigClListID" type="STRING"/>
+    <field number="20004" name="CancelOwnOrdersOnly" type="BOOLEAN"/>
   </fields>
 </fix>

@@ -232,6 +232,7 @@ void ClusterClient::OpenLinks() {
 LogonOptions ClusterClient::CurrentLogonOptions() const {
   LogonOptions logon;
   logon.begins_again = true;
+  logon.cancel_on_disconnect = options_.cancel_on_disconnect;
   if (handlers_.last_private_sequence) {
     if (const auto last = handlers_.last_private_sequence()) {
       logon.resend = true;
@@ -265,10 +266,12 @@ void ClusterClient::CheckLinks() {
       continue;
     }
     const bool is_lost = link.IsReady() ? !link.IsAlive(now_ns) : link.IsOverdue(now_ns);
+    // A faster transport is not worth the orders that a disconnect would cancel.
+    const bool may_switch =
+        options_.cancel_on_disconnect == 0 && (node != target_ || in_flight_.empty());
     if (is_lost && !link.IsMarkedForClose()) {
       Disconnect(node, kSilentRetryNs);
-    } else if (link.IsMarkedForClose() ||
-               (link.HasBetterTransport(now_ns) && (node != target_ || in_flight_.empty()))) {
+    } else if (link.IsMarkedForClose() || (link.HasBetterTransport(now_ns) && may_switch)) {
       Disconnect(node, 0);
     }
   }

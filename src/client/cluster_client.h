@@ -49,6 +49,7 @@ struct ClusterClientOptions {
   // Per command, counted from Submit; 0: no deadline.
   std::int64_t deadline_ms = 3'000;
   RetryRules retry = {};
+  std::uint8_t cancel_on_disconnect = 0;  // as in the Logon message
   // Must outlive the client.
   const ClientHost* host = &ClientHost::ThisMachine();
 };

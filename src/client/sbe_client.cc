@@ -102,7 +102,7 @@ Status SbeClient::Impl::SendLogon(const Credentials& credentials, const LogonOpt
   std::array<std::byte, limits::kMaxCommandBytes + 256> buffer{};
   auto codec = Encode<sbe::Logon>(buffer.data(), buffer.size());
   codec.timestampNs(timestamp_ns).lastPrivateSequence(options.last_private_sequence);
-  codec.cancelOnDisconnect(options.cancel_on_disconnect ? 1 : 0).resend(options.resend ? 1 : 0);
+  codec.cancelOnDisconnect(options.cancel_on_disconnect).resend(options.resend ? 1 : 0);
   codec.countsRequests(options.begins_again ? kSequencedWithResume : 1).reserved8(0);
   codec.reserved32(0);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto proof, ProveLogon(credentials, challenge_, timestamp_ns));

@@ -24,7 +24,7 @@
 namespace lockstep {
 
 struct LogonOptions {
-  bool cancel_on_disconnect = false;
+  std::uint8_t cancel_on_disconnect = 0;  // as in the Logon message
   // Requests a resend of the private events after `last_private_sequence`.
   bool resend = false;
   std::uint64_t last_private_sequence = 0;

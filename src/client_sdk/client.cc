@@ -270,6 +270,9 @@ OrderResponse Client::CancelAllAfter(std::chrono::milliseconds countdown) {
     response.reason = "the countdown is negative or longer than 49 days";
     return response;
   }
+  if (!ClusterSession::IsInHandler()) {
+    impl_->directory().countdown().Set(countdown);
+  }
   response.outcome = Outcome::kDone;
   for (ClusterView* cluster : impl_->directory().clusters()) {
     AccountOperation operation;

@@ -125,6 +125,7 @@ ClusterView* ClusterDirectory::AddCluster(const std::string& name,
       cluster = cluster == nullptr && found != by_node_.end() ? found->second : cluster;
     }
   }
+  const bool is_joining = cluster == nullptr || (!present_.empty() && !present_.contains(cluster));
   if (cluster == nullptr) {
     clusters_.push_back(std::make_unique<ClusterView>(
         name, nodes, host_, options_,
@@ -134,6 +135,9 @@ ClusterView* ClusterDirectory::AddCluster(const std::string& name,
     cluster = clusters_.back().get();
   } else {
     cluster->AddNodes(nodes);
+  }
+  if (is_joining) {
+    countdown_.ExtendTo(cluster->session());
   }
   for (const sdk::NodeAddress& node : nodes) {
     for (std::string& known_by : NamesOf(node)) {

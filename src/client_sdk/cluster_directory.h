@@ -19,6 +19,7 @@
 
 #include "base/threads/work_queue.h"
 #include "client/client_host.h"
+#include "client_sdk/account_countdown.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/migration_notice.h"
 #include "lockstep/client.h"
@@ -67,6 +68,7 @@ class ClusterDirectory {
   [[nodiscard]] ClusterView* OwnerOf(const std::string& symbol) const;
   // For the name, see WalletTransfer::cluster. Null: unknown.
   [[nodiscard]] ClusterView* FindCluster(const std::string& name) const;
+  [[nodiscard]] AccountCountdown& countdown() { return countdown_; }
 
  private:
   struct Owner {
@@ -96,6 +98,7 @@ class ClusterDirectory {
   const ClientHost& host_;
   const sdk::ClientOptions& options_;
   const std::function<void()> on_change_;
+  AccountCountdown countdown_{host_.clock()};
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<std::unique_ptr<ClusterView>> clusters_;  // clusters are never removed

@@ -72,6 +72,7 @@ ClusterClientOptions ClusterView::SessionOptions(const std::vector<sdk::NodeAddr
                          .api_secret = options.api_secret,
                          .private_key = options.private_key};
   session.standby = options.standby;
+  session.cancel_on_disconnect = std::to_underlying(options.cancel_on_disconnect);
   session.deadline_ms = options.deadline.count();
   session.retry.attempts = options.attempts;
   return session;

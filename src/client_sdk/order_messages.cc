@@ -261,6 +261,10 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
       report.endReasonRaw() <= kLastEndReason) {
     execution.expiry_reason = sbe::EndReason::c_str(report.endReason());
   }
+  if (report.orderStatusRaw() == sbe::OrderStatus::CANCELED &&
+      report.endReasonRaw() <= kLastEndReason) {
+    execution.cancel_reason = sbe::EndReason::c_str(report.endReason());
+  }
   execution.price = {report.price(), price_scale};
   execution.quantity = {report.quantity(), quantity_scale};
   execution.open_quantity = {report.leavesQuantity(), quantity_scale};

@@ -17,7 +17,9 @@
 #include "client_sdk/scripted_client_for_test.h"
 #include "client_sdk/scripted_node_for_test.h"
 #include "lockstep/sdk.h"
+#include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/SessionError.h"
+#include "protocol/entry.h"
 
 namespace lockstep {
 namespace {
@@ -372,6 +374,24 @@ TEST_P(SdkRetryTest, ASymbolOfAnotherClusterIsTradedThere) {
   client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderResponse& next) { done.store(next.ok()); });
   EXPECT_TRUE(Await([&] { return done.load(); }));
   EXPECT_EQ(a_.received().size(), 1U);
+}
+
+TEST_P(SdkRetryTest, ANewClusterGetsTheCountdownBeforeItsFirstOrder) {
+  std::atomic<std::uint32_t> countdown_ms{0};
+  ScriptedNode other(nullptr);
+  other.SetScript([&](const ScriptedRequest& request) {
+    if (request.template_id() == sbe::CancelAllAfter::sbeTemplateId()) {
+      countdown_ms.store(Decode<sbe::CancelAllAfter>(other.last_command()).countdownMs());
+    }
+    EXPECT_EQ(countdown_ms.load(), 5'000U);
+    request.Replay();
+  });
+  a_.SetScript([](const auto& request) { request.Replay(); });
+  OpenWithStoppedClock(milliseconds(60'000));
+  ASSERT_TRUE(client_->CancelAllAfter(milliseconds(5'000)).ok());
+  a_.SetScript([&](const auto& request) { request.RedirectToCluster("B", other); });
+  EXPECT_TRUE(Place().ok());
+  EXPECT_EQ(other.received().size(), 2U);
 }
 
 TEST_P(SdkRetryTest, AFollowerOfTheWrongClusterIsEnoughToStart) {

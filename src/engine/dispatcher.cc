@@ -29,6 +29,7 @@
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "protocol/sessions.h"
 #include "protocol/shape.h"
 
 namespace lockstep {
@@ -36,6 +37,10 @@ namespace {
 
 // How many expired requests a Tick forgets. The limit keeps each entry short.
 constexpr std::size_t kForgetPerTick = 100'000;
+
+bool IsGuarded(const CommandContext& context) {
+  return (context.flags & (kCommandGuardsAccount | kCommandGuardsOwnOrders)) != 0;
+}
 
 void Remember(const ExecutionOutcome& from, RequestOutcome& to) {
   to.order_id = from.order_id;
@@ -86,7 +91,8 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       timelines_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
                  migrations_),
       listings_(parts_.state, parts_.current, parts_.events, parts_.matcher),
-      deposits_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals) {}
+      deposits_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals),
+      guards_(parts_.state, parts_.current, parts_.events, parts_.matcher) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
                        std::span<const std::byte> entry) {
@@ -109,7 +115,8 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
   sessions_.BeginEntry(entry);
   if (state.orders.attributes.totals().triggered != 0 || previous_second != state.clock.second ||
       state.countdowns.NextDeadlineNs() <= state.clock.now_ns || parts_.perpetuals.HasWork() ||
-      sessions_.HasDeadConnections() || state.HasPendingWork()) [[unlikely]] {
+      sessions_.HasDeadConnections() || state.HasPendingWork() ||
+      (guards_.HasConnections() && guards_.HasOtherWriter(sessions_.Writer()))) [[unlikely]] {
     RunDueWork(previous_second, entry);
   }
   std::uint16_t index = 0;
@@ -136,7 +143,9 @@ std::int64_t Dispatcher::NextDeadlineNs() const {
       state.HasPendingWork()) {
     return state.clock.now_ns;
   }
-  const bool needs_every_second = state.symbols.has_auction() || parts_.perpetuals.is_open();
+  // Only an entry shows that a restart has ended the connections.
+  const bool needs_every_second =
+      guards_.HasConnections() || state.symbols.has_auction() || parts_.perpetuals.is_open();
   return std::min({parts_.requests.NextDeadlineNs(), state.countdowns.NextDeadlineNs(),
                    std::max(state.symbols.next_delisting_ns(), next_second_ns),
                    needs_every_second ? next_second_ns : INT64_MAX});
@@ -162,6 +171,7 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second, std::span<const std::
     listings_.OnSecond();
   }
   sessions_.RunDueWork(previous_second);
+  guards_.EndDeadConnections(sessions_.Writer());
   if (runs_risk) {
     parts_.perpetuals.BeginEntry(is_new_second);
   }
@@ -187,6 +197,7 @@ RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
       NeedsTimedWork(Decode<sbe::SetSymbolStatus>(command).statusRaw())) {
     Reporter(state, parts_.current, parts_.events).Unsolicited([&] {
       sessions_.RunDueWork(state.clock.second);
+      guards_.EndDeadConnections(sessions_.Writer());
       orders_.EndCountdowns();
     });
   }
@@ -237,6 +248,11 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     InheritFreeze(command);
     LearnOwner(command);
   }
+  if (IsGuarded(current.context) && !guards_.BeginCommand(command, sessions_.Writer()))
+      [[unlikely]] {
+    parts_.events.EndCommand();
+    return;
+  }
 
   if ((current.context.request_id_high | current.context.request_id_low) == 0) {
     parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
@@ -260,6 +276,9 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     }
   } else {
     RespondWithoutExecuting(command, outcome, rejection);
+  }
+  if (IsGuarded(current.context)) [[unlikely]] {
+    guards_.EndCommand();
   }
   parts_.events.EndCommand();
 }

@@ -20,6 +20,7 @@
 #include "engine/dedup/deduplicator.h"
 #include "engine/deposits/deposit_commands.h"
 #include "engine/engine_parts.h"
+#include "engine/guards/connection_guards.h"
 #include "engine/listings/listing_commands.h"
 #include "engine/look_ahead.h"
 #include "engine/migration/migration_commands.h"
@@ -96,6 +97,7 @@ class Dispatcher {
   TimelineCommands timelines_;
   ListingCommands listings_;
   DepositCommands deposits_;
+  ConnectionGuards guards_;
 };
 
 }  // namespace lockstep

@@ -4,12 +4,8 @@ namespace lockstep {
 
 std::size_t CancelOnDisconnect::Retry(std::int64_t received_ns) {
   std::size_t sent = 0;
-  while (!pending_.empty()) {
-    const auto first = pending_.begin();
-    if (!ingress_.SubmitDisconnectCancel({first->second, first->first}, received_ns)) {
-      break;
-    }
-    pending_.erase(first);
+  while (!pending_.empty() && ingress_.SubmitDisconnectCancel(pending_.front(), received_ns)) {
+    pending_.pop_front();
     ++sent;
   }
   return sent;

@@ -1,16 +1,15 @@
-// Cancels the orders of an account when its session ends, even if the ingress ring is full at that
-// moment.
+// Logs the end of each binary session with cancel on disconnect, even if the ingress ring is full at
+// that moment.
 //
-// Shape: at most one pending entry per account, since one CancelAll covers the whole account.
-// Half-failure: if the gateway process dies, pending cancels are lost, and after the restart the
-// orders are as the log left them.
+// Half-failure: pending cancels are lost if the process dies or stops leading. Since rules 9, the
+// engine then cancels the orders at the next writer's first entry.
 //
 // Threads: the gateway's I/O thread.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <deque>
 
 #include "gateway/ingress_adapter.h"
 
@@ -20,7 +19,7 @@ class CancelOnDisconnect {
  public:
   explicit CancelOnDisconnect(IngressAdapter& ingress) : ingress_(ingress) {}
 
-  void Add(const Origin& origin) { pending_.insert({origin.account, origin.session}); }
+  void Add(const Origin& origin) { pending_.push_back(origin); }
 
   // Submits pending cancels until the ring is full. Returns how many were submitted.
   std::size_t Retry(std::int64_t received_ns);
@@ -32,7 +31,7 @@ class CancelOnDisconnect {
 
  private:
   IngressAdapter& ingress_;
-  std::map<AccountId, SessionId> pending_;
+  std::deque<Origin> pending_;
 };
 
 }  // namespace lockstep

@@ -12,6 +12,7 @@
 #include "protocol/entry.h"
 #include "protocol/query_kind.h"
 #include "protocol/registered_accounts.h"
+#include "protocol/sessions.h"
 
 namespace lockstep {
 
@@ -132,6 +133,13 @@ bool IngressAdapter::SubmitQuery(std::span<std::byte> message, const Origin& ori
   return true;
 }
 
+bool IngressAdapter::SubmitGuard(const Origin& origin, std::int64_t received_ns) {
+  std::array<std::byte, kMessageHeaderBytes + sbe::Tick::sbeBlockLength()> message{};
+  Encode<sbe::Tick>(message.data(), message.size());
+  StampHeader(message, origin, received_ns);
+  return !WouldTakeReserve(message, origin) && Write(commands_, message);
+}
+
 bool IngressAdapter::SubmitDisconnectCancel(const Origin& origin, std::int64_t received_ns) {
   std::array<std::byte, limits::kMaxCommandBytes> buffer{};
   auto cancel = Encode<sbe::CancelAll>(buffer.data(), buffer.size());
@@ -139,6 +147,7 @@ bool IngressAdapter::SubmitDisconnectCancel(const Origin& origin, std::int64_t r
   const std::span message(buffer.data(), kMessageHeaderBytes + cancel.encodedLength());
   // The share of the disk does not apply, because other customers' cancels wait behind this one.
   StampHeader(message, origin, received_ns);
+  cancel.header().flags(cancel.header().flags() | kCommandEndsConnection);
   return !WouldTakeReserve(message, origin) && Write(commands_, message);
 }
 

@@ -74,7 +74,10 @@ class IngressAdapter {
   [[nodiscard]] bool SubmitQuery(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns);
 
-  // Submits CancelAll for every symbol, with reason DISCONNECT. False: the ring is full.
+  // Submits a Tick, whose flags tell the engine of a session with cancel on disconnect. False: the
+  // ring is full.
+  [[nodiscard]] bool SubmitGuard(const Origin& origin, std::int64_t received_ns);
+  // Submits the CancelAll that ends such a session. False: the ring is full.
   [[nodiscard]] bool SubmitDisconnectCancel(const Origin& origin, std::int64_t received_ns);
 
   // Submits a query whose QueryEnd has the account's last private sequence. False: ring full.

@@ -43,11 +43,26 @@ inline constexpr std::uint8_t kSessionIsDropCopy = 2;
 inline constexpr std::uint8_t kSessionIncludesSubAccounts = 64;
 // The account has sessions on all clusters, so its orders may migrate with their symbol.
 inline constexpr std::uint8_t kSessionFollowsMigrations = 4;
+// Since rules 9: cancel on disconnect covers only the orders that the connection has placed.
+inline constexpr std::uint8_t kSessionCancelsOwnOrders = 8;
 // The option of an EXECUTE step. A query for one order that is not open then counts no message and
 // gets a STATE event, so that the gateway can answer from history.
 inline constexpr std::uint8_t kStepOnlyIfOpen = 1;
 // The option of a CLOSE step: only a reset opens the session again.
 inline constexpr std::uint8_t kStepNeedsReset = 1;
+
+constexpr bool CancelsOnDisconnect(std::uint16_t options) {
+  return (options & kSessionCancelsOnDisconnect) != 0 && (options & kSessionIsDropCopy) == 0;
+}
+
+// A binary session is not durable. If it cancels on disconnect, the gateway sets one of these two
+// CommandHeader flags on each of its commands. Rules below 9 ignore them.
+inline constexpr std::uint16_t kCommandGuardsAccount = 256;
+inline constexpr std::uint16_t kCommandGuardsOwnOrders = 512;
+// Also set on the CancelAll that follows the session's end.
+inline constexpr std::uint16_t kCommandEndsConnection = 1'024;
+// The value of Logon.cancelOnDisconnect that selects kCommandGuardsOwnOrders.
+inline constexpr std::uint8_t kLogonCancelsOwnOrders = 2;
 
 using StepKind = sbe::SessionStepKind::Value;
 using SessionEventKind = sbe::SessionEventKind::Value;

@@ -29,6 +29,7 @@ enum class SymbolPartKind : std::uint8_t {
   kList = 6,
   kIceberg = 7,
   kAuction = 8,
+  kCountdown = 9,
 };
 
 struct MigratedAsset {
@@ -199,6 +200,17 @@ struct MigratedAuction {
   std::uint8_t reserved2[136];
 };
 static_assert(sizeof(MigratedAuction) == kSymbolPartBytes);
+
+// The countdown of an account that has orders in the symbol. It follows all orders.
+struct MigratedCountdown {
+  static constexpr SymbolPartKind kKind = SymbolPartKind::kCountdown;
+  SymbolPartKind kind = kKind;
+  std::uint8_t reserved[7] = {};
+  std::uint64_t account = 0;
+  std::int64_t ends_ns = 0;  // may still change, so the hash excludes it; 0: stopped
+  std::uint8_t reserved2[136] = {};
+};
+static_assert(sizeof(MigratedCountdown) == kSymbolPartBytes);
 
 // An order list with open orders.
 struct MigratedList {

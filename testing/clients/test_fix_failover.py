@@ -209,6 +209,26 @@ def test_cancel_on_disconnect_survives_a_crash_of_the_leader(cluster):
         client.expect("8", {37: order_id, 150: 4, 43: "Y", 58: "DISCONNECT"})
 
 
+def test_a_migration_cancels_orders_under_cancel_on_disconnect():
+    with FixClusters(nodes=1) as clusters:
+        def session(account, more=""):
+            return StockClient("quickfixj", clusters.keys[account], {ORDERS: [clusters.fix_address(("A", 0))]}, "A",
+                               "LogonTag=20001=Y\nLogonTag1=8013=Y" + more)
+
+        with session("maker") as whole_account, session("taker", "\nLogonTag2=20004=Y") as own_orders:
+            for client in whole_account, own_orders:
+                client.send("D", limit_order("quote", BUY, QUANTITY, PRICE))
+                client.expect("8", {150: 0})
+            taker = Rest(clusters.edge, clusters.keys["taker"])
+            other = taker.signed("POST", "/api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT", timeInForce="GTC", quantity=QUANTITY, price=PRICE)
+            own_orders.expect("8", {150: 0})
+            taker.signed("POST", "/api/v3/countdownCancelAll", countdownTime=600_000)
+            clusters.admin("symbol", "move", "BTCUSDT", "--to", "B")
+            for client in whole_account, own_orders:
+                client.expect("8", {11: "quote", 150: 4, 58: "MIGRATION"})
+            assert [order["orderId"] for order in taker.signed("GET", "/api/v3/openOrders", symbol="BTCUSDT")] == [other["orderId"]]
+
+
 def test_a_migration_cancels_orders_unless_the_firm_has_sessions_on_all_clusters():
     with FixClusters(nodes=1) as clusters:
         def session(account, name, settings=""):

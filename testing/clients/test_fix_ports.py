@@ -187,6 +187,7 @@ def test_permissions_and_allowlists(plain):
     assert "READ" in refusal_text(plain.connect(trade_only))
     plain.session(trade_only, market=True)
     assert "drop copy" in refusal_text(plain.connect(plain.new_key(account, permissions=["READ"])), {8013: "Y"})
+    assert "needs CancelOnDisconnect" in refusal_text(plain.connect(account), {20004: "Y"})
     assert "order port" in refusal_text(plain.connect(account, market=True), {8013: "Y"})
     assert "IP address" in refusal_text(plain.connect(plain.new_key(account, addresses=["192.0.2.1"])))
     plain.session(plain.new_key(account, ed25519=True, addresses=["127.0.0.1"]))

@@ -70,10 +70,26 @@ Step SessionGenerator::FromMarket(const model::ModelEngine& model) {
       header.account(Below(3));  // the payload's header must not count
       step.message = StepOf(session, sbe::SessionStepKind::EXECUTE, step.message);
       step.kind = step.kind == StepKind::kQuery ? StepKind::kCommand : step.kind;
-      break;
+      return step;
     }
   }
+  MaybeGuard(step);
   return step;
+}
+
+void SessionGenerator::MaybeGuard(Step& step) {
+  if (step.kind == StepKind::kQuery || random_.Chance(50)) {
+    return;
+  }
+  const std::uint64_t session = random_.Chance(5) ? 0 : 1 + Below(3);
+  std::uint16_t flags = session == 0 ? kCommandGuardsAccount : kCommandGuardsOwnOrders;
+  if (random_.Chance(3)) {
+    step.message = Bytes(CancelAll{.account = account_, .reason = sbe::EndReason::DISCONNECT});
+    flags |= kCommandEndsConnection;
+  }
+  sbe::CommandHeader header(SbeBuffer(step.message.data()), kMessageHeaderBytes,
+                            step.message.size(), sbe::CommandHeader::sbeSchemaVersion());
+  header.originSession(session).flags(header.flags() | flags);
 }
 
 void SessionGenerator::MaybeAddClientId(Message& command) {
@@ -99,7 +115,7 @@ void SessionGenerator::MaybeAddClientId(Message& command) {
 Message SessionGenerator::RandomOpen(const model::SessionState& state) {
   model::DurableSession session{.account = random_.Chance(95) ? account_ : Below(12),
                                 .name = std::to_string(Below(names_)),
-                                .options = static_cast<std::uint8_t>(Below(8))};
+                                .options = static_cast<std::uint8_t>(Below(16))};
   if (!state.sessions.empty() && random_.Chance(60)) {
     session = random_.Pick(state.sessions);
     session.options ^= random_.Pick<std::uint8_t>({0, 0, 0, 1, 4, 128});

@@ -27,6 +27,8 @@ class SessionGenerator {
 
  private:
   Step FromMarket(const model::ModelEngine& model);
+  // Lets a binary connection with cancel on disconnect send the command, or end instead.
+  void MaybeGuard(Step& step);
   void MaybeAddClientId(Message& command);
   Message RandomOpen(const model::SessionState& state);
   Message RandomStep(const model::SessionState& state);

@@ -72,9 +72,9 @@ std::optional<Found> RunWithSessions(std::uint64_t seed, SessionCounts& counts) 
   SessionGenerator sessions(seed, [&](const auto& model) { return market.Next(model); });
   Run run{market.limits(), market.Opening()};
   if (seed % 5 != 0) {  // the other runs begin under older rules
-    run.steps.push_back(
-        {StepKind::kCommand, run.steps.back().timestamp_ns,
-         Bytes(ActivateRules{.rules = kRulesOfSessions, .known_by_all = kRulesOfSessions})});
+    const std::uint32_t rules = seed % 3 == 0 ? kRulesOfSessions : kNewestRules;
+    run.steps.push_back({StepKind::kCommand, run.steps.back().timestamp_ns,
+                         Bytes(ActivateRules{.rules = rules, .known_by_all = rules})});
   }
   return RunRandomly({.seed = seed,
                       .run = std::move(run),

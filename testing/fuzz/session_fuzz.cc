@@ -31,6 +31,7 @@
 #include "lockstep_sbe/QueryEnd.h"
 #include "protocol/commands.h"
 #include "protocol/frame.h"
+#include "protocol/sessions.h"
 #include "protocol/shape.h"
 #include "testing/support/one_key.h"
 
@@ -183,7 +184,8 @@ class SessionFixture final : public SessionTransport {
     const sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                                     sbe::CommandHeader::sbeSchemaVersion());
     LOCKSTEP_ASSERT(header.originNode() == 1 && header.originSession() == 99);
-    LOCKSTEP_ASSERT(header.account() == kAccount.value() && header.flags() == 0);
+    LOCKSTEP_ASSERT(header.account() == kAccount.value());
+    LOCKSTEP_ASSERT((header.flags() & ~(kCommandGuardsAccount | kCommandEndsConnection)) == 0);
     LOCKSTEP_ASSERT(header.reserved() == 0);
   }
 

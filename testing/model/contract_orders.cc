@@ -344,6 +344,7 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
     return TieStop(symbol, symbol.orders.at(symbol.last_order_id));
   }
   ClaimExits(symbol, order);
+  order.placer = engine_.sessions_.placer;
   engine_.AcceptAndMatch(symbol, order);
   AfterMatches(symbol, order.account);
   engine_.AfterTrades(symbol);
@@ -401,6 +402,7 @@ void Contracts::ActivateNext(Symbol& symbol) {
   }
   Order order = OrderOf(request, triggered.account);
   order.other_id = triggered.id;
+  order.placer = triggered.placer;
   const bool passes =
       engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE &&
       !(triggered.post_only && symbol.Crosses(order.IsBuy(), order.price)) &&

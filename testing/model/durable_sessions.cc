@@ -204,6 +204,9 @@ const Order* DurableSessions::NamedOrder() {
 }
 
 void DurableSessions::Execute(DurableSession& session) {
+  if (engine_.rules_ >= 9 && (session.options & (1 | 2 | 8)) == (1 | 8)) {
+    state_.placer = {.port = Placer::kDurable, .id = session.connection};
+  }
   engine_.DispatchPayload(step_.payload);
   const std::uint16_t kind = ReadMessageHeader(step_.payload).template_id;
   const Outcome& outcome = engine_.outcome_;
@@ -275,7 +278,7 @@ void DurableSessions::Close(DurableSession& session) {
   if ((session.options & kSessionCancelsOnDisconnect) != 0 &&
       (session.options & kSessionIsDropCopy) == 0) {
     const bool was_unsolicited = engine_.events_.SetUnsolicited(true);
-    engine_.CancelOnDisconnect(session.account, 0);
+    engine_.EndConnection(session.account, engine_.rules_ >= 9 && (session.options & 8) != 0);
     engine_.events_.SetUnsolicited(was_unsolicited);
   }
 }

@@ -225,6 +225,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
     Order order;
     static_cast<OrderRequest&>(order) = one;
     order.id = ++symbol.last_order_id;
+    order.placer = sessions_.placer;
     order.account = context_.account;
     order.leaves = one.quantity;
     order.created_ns = now_ns_;

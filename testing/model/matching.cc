@@ -314,6 +314,7 @@ void ModelEngine::PlaceOrder(Symbol& symbol, const OrderRequest& request) {
   order.account = context_.account;
   order.leaves = request.quantity;
   order.budget = request.quote_quantity;
+  order.placer = sessions_.placer;
   AcceptAndMatch(symbol, order);
 }
 

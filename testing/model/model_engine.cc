@@ -202,6 +202,10 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   InheritFreeze(command);
   LearnOwner(TargetAccountOf(command) != 0 ? TargetAccountOf(command) : context_.account,
              context_.main_account);
+  if (!BeginGuardedCommand(
+          FieldAt<std::uint16_t>(command, sbe::CommandHeader::flagsEncodingOffset()))) {
+    return;
+  }
   // A command rejected because of its request id is not decoded further, so its Reject has no
   // client order id.
   CommandContext unread = context_;

@@ -315,6 +315,10 @@ class ModelEngine {
   void EndCountdowns();
   // A `contract` of 0 stands for all symbols. Returns the number of cancelled orders.
   std::int64_t CancelOnDisconnect(std::uint64_t account, std::uint32_t contract);
+  // order_guards.cc. Returns false if the command must not run.
+  bool BeginGuardedCommand(std::uint16_t flags);
+  void EndGuardedConnections();
+  std::int64_t EndConnection(std::uint64_t account, bool only_own);
   static bool IsLevel(std::uint8_t peg) { return peg <= 101 || (peg >= 128 && peg <= 228); }
   void AmendOrder(std::span<const std::byte> command);
   // AmendOrder from check 4 on.

@@ -24,12 +24,27 @@ struct DurableSession {
   std::int64_t closed_second = 0;
 };
 
+// The connection that an order is bound to.
+struct Placer {
+  enum Port : std::uint8_t { kNone, kBinary, kDurable };
+  Port port = kNone;
+  std::uint64_t id = 0;
+};
+
+struct GuardedConnection {
+  std::uint64_t account = 0;
+  std::uint64_t session = 0;
+  bool only_own = false;
+};
+
 struct SessionState {
   std::vector<DurableSession> sessions;
   std::vector<std::uint64_t> connections;
   std::uint64_t last_stream = 0;
   std::uint64_t last_connection = 0;
   EntryWriter writer{};  // of the last entry
+  std::vector<GuardedConnection> guarded;
+  Placer placer;  // of the orders that the current command places
 };
 
 }  // namespace lockstep::model

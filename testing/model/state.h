@@ -23,6 +23,7 @@
 #include "protocol/order_attributes.h"
 #include "protocol/symbol_limits.h"
 #include "testing/model/arithmetic.h"
+#include "testing/model/session_state.h"
 
 namespace lockstep::model {
 
@@ -143,6 +144,7 @@ struct Order : OrderRequest {
   bool has_lock = true;          // false: its order list holds the lock
   bool rounds_once = false;      // §2
   Wide exact_total = 0;          // of the fills since it rounds once: see Notional::Exact
+  Placer placer;                 // §21
   // Contracts only.
   bool is_forced = false;
   std::int64_t bound = 0;          // the worst price of a MARKET order; 0: none

@@ -219,6 +219,7 @@ void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) 
   Order order;
   static_cast<OrderRequest&>(order) = request;
   order.id = ++symbol.last_order_id;
+  order.placer = sessions_.placer;
   order.account = context_.account;
   order.leaves = request.quantity;
   order.created_ns = now_ns_;
@@ -438,7 +439,11 @@ void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) 
   if (before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {
     BeginDelistings();
   }
+  const bool has_new_writer = writer != sessions_.writer;
   DurableSessions(*this).BeginEntry(writer, before_ns);
+  if (has_new_writer) {
+    EndGuardedConnections();
+  }
   Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
   if (!delisting_.empty()) {

@@ -85,13 +85,16 @@ class Cluster {
     std::vector<std::byte> buffer(2048);
     EntryBuilder builder(buffer.data(), buffer.size());
     ++log_position_;
-    builder.Begin(1, 1, static_cast<std::uint64_t>(log_position_));
+    builder.Begin(1, boot_id_, static_cast<std::uint64_t>(log_position_));
     ASSERT_TRUE(builder.Add(command));
     sink_.events.clear();
     engine_.Apply(log_position_, log_position_ * 1'000, builder.Finish());
     const Status audit = engine_.Audit();
     ASSERT_TRUE(audit.ok()) << audit.message();
   }
+
+  // As after a failover or a restart.
+  void ChangeWriter() { ++boot_id_; }
 
   // A position counts as a microsecond.
   void PassSecond() {
@@ -249,6 +252,7 @@ class Cluster {
   MatchingEngine engine_;
   std::int64_t log_position_ = 0;
   std::uint64_t deposit_ = 0;
+  std::uint64_t boot_id_ = 1;
 };
 
 }  // namespace lockstep::testing_migration

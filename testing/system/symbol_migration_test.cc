@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <future>
 #include <memory>
 #include <regex>
 #include <string>
@@ -106,6 +107,38 @@ TEST_F(MigrationTest, OpenOrdersMigrateAndKeepTheirPriority) {
   EXPECT_EQ(Migrate("A").exit_code, 0);
   EXPECT_EQ(OpenOrders(0, maker), later);
   EXPECT_EQ(order(0, maker, "BUY", "1").status, 200U);
+}
+
+TEST_F(MigrationTest, TheSdkCancelsOnDisconnectOnAClusterThatItMeetsLater) {
+  const Credentials& maker = accounts_[0];
+  std::promise<std::string> reason;
+  sdk::ClientOptions options = OptionsOf(maker);
+  options.coordinator.clear();
+  options.nodes = {{.sbe = Binary(0), .rest = {}}};
+  options.cancel_on_disconnect = sdk::CancelOnDisconnectScope::kConnection;
+  options.on_execution = [&](const sdk::Execution& execution) {
+    if (execution.client_order_id == "old" && !execution.cancel_reason.empty()) {
+      reason.set_value(execution.cancel_reason);
+    }
+  };
+  std::string error;
+  auto client = sdk::Client::Open(options, error);
+  ASSERT_NE(client, nullptr) << error;
+  sdk::NewOrder quote{.symbol = "BTCUSDT", .price = "100", .quantity = "1"};
+  quote.client_order_id = "old";
+  ASSERT_TRUE(client->PlaceOrder(quote).ok());
+  ASSERT_EQ(Migrate("B").exit_code, 0);
+  ASSERT_EQ(OpenOrders(1, maker), "[]");
+  EXPECT_EQ(reason.get_future().get(), "MIGRATION");
+
+  quote.client_order_id = "new";
+  ASSERT_TRUE(client->PlaceOrder(quote).ok());
+  EXPECT_THAT(OpenOrders(1, maker), HasSubstr(R"("new")"));
+  client.reset();
+  for (int i = 0; i < 600 && OpenOrders(1, maker) != "[]"; ++i) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  }
+  EXPECT_EQ(OpenOrders(1, maker), "[]");
 }
 
 // History queries get the same responses from the new cluster, and later trades extend the history.

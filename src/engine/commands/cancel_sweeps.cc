@@ -80,7 +80,7 @@ bool CancelSweeps::Sweep(AccountSlot account, CancelSweep& sweep,
       continue;
     }
     const auto cancel = [&](OrderSlot slot) {
-      if (marks->Has(orders[slot])) {
+      if (state_.IsMarked(slot)) {
         Cancel(slot, requests);
       }
     };

@@ -21,6 +21,7 @@
 #include "engine/commands/command_decoder.h"
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
+#include "engine/guards/held_countdowns.h"
 #include "engine/perpetual/perpetual_orders.h"
 #include "engine/state/current_command.h"
 #include "engine/state/deadline_heap.h"
@@ -534,13 +535,13 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
   SymbolSlot symbol = kNoSymbol;
   std::uint32_t pair = 0;
   if (codec.symbol() != 0 && state_.rules() >= kRulesOfContractOrders) {
-    // Spot symbols can migrate, and a countdown would not follow them.
     symbol = state_.symbols.Find(codec.symbol());
     if (symbol == kNoSymbol || !state_.symbols[symbol].is_contract) {
       return reporter_.RejectOrder(RejectReason::UNKNOWN_SYMBOL, {});
     }
     if (state_.HasLegacyCountdown(account)) {
       state_.SetLegacyCountdown(account, ends_ns);
+      HeldCountdowns(state_).OnRenewal(account, ends_ns);
       reporter_.events().WriteCancelAllReport(0, 0);
       return RejectReason::NONE;
     }
@@ -554,6 +555,9 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
     state_.accounts.EnsureRow(current_.context.account, account);
     pair = pair != 0 || symbol == kNoSymbol ? pair : state_.orders.pairs.Add(account, symbol);
     state_.SetCountdown(account, pair, ends_ns);
+    if (pair == 0) {
+      HeldCountdowns(state_).OnRenewal(account, ends_ns);
+    }
   }
   reporter_.events().WriteCancelAllReport(0, 0);
   return RejectReason::NONE;
@@ -571,6 +575,9 @@ void OrderCommands::EndCountdowns() {
       const SymbolSlot symbol = ended.slot == state_.CountdownSlot(account, 0)
                                     ? kNoSymbol
                                     : state_.symbols.Find(ended.symbol_id);
+      if (symbol == kNoSymbol) {
+        HeldCountdowns(state_).OnExpiry(account);
+      }
       const MassCancels::Result result =
           matcher_.mass_cancels().CancelAll(account, {.symbol = symbol}, EndReason::DISCONNECT);
       cancels += 1 + result.count;

@@ -5,6 +5,7 @@
 
 #include "engine/checks/order_checks.h"
 #include "engine/events/reporter.h"
+#include "engine/guards/connection_guards.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/Query.h"
@@ -40,8 +41,15 @@ RejectReason SessionOrders::Execute(const TableKey& session, const SessionStep& 
 
 RejectReason SessionOrders::Run(const TableKey& session, const SessionStep& step) {
   switch (current_.context.template_id) {
-    case sbe::NewOrder::sbeTemplateId():
-      return orders_.NewOrder(step.payload);
+    case sbe::NewOrder::sbeTemplateId(): {
+      if (!BindsOrders(state_, state_.sessions->sessions.Find(session)->options)) {
+        return orders_.NewOrder(step.payload);
+      }
+      const OrderBinder binder(state_, step.payload, {.id = step.connection, .writer = 0});
+      const RejectReason reason = orders_.NewOrder(step.payload);
+      binder.Bind(state_);
+      return reason;
+    }
     case sbe::CancelOrder::sbeTemplateId():
       return orders_.CancelOrder(step.payload);
     case sbe::ReplaceOrder::sbeTemplateId():

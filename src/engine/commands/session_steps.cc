@@ -6,6 +6,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
 #include "engine/events/reporter.h"
+#include "engine/guards/connection_guards.h"
 #include "engine/memory/hash.h"
 #include "protocol/entry.h"
 
@@ -91,7 +92,8 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   if (step.kind == StepKind::BARRIER) {
     reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
   } else if (step.kind == StepKind::CLOSE) {
-    Close(session, step.options == kStepNeedsReset);
+    std::uint64_t budget = matcher_.mass_cancels().Budget();
+    Close(session, budget, step.options == kStepNeedsReset);
   }
   return RejectReason::NONE;
 }
@@ -192,7 +194,7 @@ void SessionSteps::Connect(const TableKey& key, SessionRow session, const Sessio
 
 // ---- closing ----
 
-void SessionSteps::Close(TableKey key, bool needs_reset) {
+void SessionSteps::Close(TableKey key, std::uint64_t& budget, bool needs_reset) {
   reporter_.Report(key, {.kind = SessionEventKind::CLOSED});
   SessionTable& table = *state_.sessions;
   SessionRow session = *table.sessions.Find(key);
@@ -203,18 +205,18 @@ void SessionSteps::Close(TableKey key, bool needs_reset) {
   session.closed_second = state_.clock.second;
   table.connections.Erase(connection);
   table.sessions.Put(key, session);
-  if ((session.options & (kSessionCancelsOnDisconnect | kSessionIsDropCopy)) ==
-      kSessionCancelsOnDisconnect) {
+  if (CancelsOnDisconnect(session.options)) {
     Reporter(state_, current_, events_).Unsolicited([&] {
-      matcher_.mass_cancels().CancelAll(state_.accounts.Find(key[0]), {}, EndReason::DISCONNECT);
+      CancelAfterDisconnect(state_, matcher_, key[0], BindsOrders(state_, session.options), budget);
     });
   }
 }
 
 void SessionSteps::CloseAll() {
+  std::uint64_t budget = matcher_.mass_cancels().Budget();
   while (state_.sessions != nullptr && !state_.sessions->connections.rows().empty()) {
     const auto& last = state_.sessions->connections.rows().back();
-    Close({last.key[0], last.value.place});
+    Close({last.key[0], last.value.place}, budget);
   }
 }
 

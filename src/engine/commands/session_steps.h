@@ -34,6 +34,8 @@ class SessionSteps {
 
   // `entry` must stay valid while it is applied.
   void BeginEntry(std::span<const std::byte> entry) { entry_ = entry; }
+  // Identifies the process and the ingress epoch of the current entry.
+  [[nodiscard]] std::uint64_t Writer() const;
   // Whether the connections belong to another process or ingress epoch than the current entry.
   [[nodiscard]] bool HasDeadConnections() const {
     return state_.sessions != nullptr && !state_.sessions->connections.rows().empty() &&
@@ -45,8 +47,6 @@ class SessionSteps {
   [[gnu::noinline]] RejectReason Step(std::span<const std::byte> command);
 
  private:
-  [[nodiscard]] std::uint64_t Writer() const;
-
   [[gnu::noinline]] RejectReason Open(const SessionStep& step);
   // The key of the sender's session with this name and role, or else of a free place.
   [[nodiscard]] std::optional<TableKey> FindPlace(const SessionName& name,
@@ -54,7 +54,8 @@ class SessionSteps {
   // `known`: null for a new session.
   [[nodiscard]] RejectReason CheckOpen(const SessionStep& step, const SessionRow* known) const;
   void Connect(const TableKey& key, SessionRow session, const SessionStep& step);
-  void Close(TableKey key, bool needs_reset = false);
+  // `budget`: how many orders its cancel on disconnect may still visit in this entry.
+  void Close(TableKey key, std::uint64_t& budget, bool needs_reset = false);
   void CloseAll();
   void ForgetExpired();
 

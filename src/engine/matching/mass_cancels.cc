@@ -58,7 +58,8 @@ bool MassCancels::CancelInPair(std::uint32_t pair, const CancelFilter& filter, E
                                std::uint64_t& budget) {
   const OrderTable& orders = state_.orders;
   const auto cancel = [&](OrderSlot slot) {
-    if (filter.Has(orders[slot])) {
+    if (filter.group == CancelFilter::kOrphans ? IsOrphan(state_, slot)
+                                               : filter.Has(orders[slot])) {
       matcher_.Cancel(slot, reason);
     }
   };
@@ -72,6 +73,10 @@ void MassCancels::Mark(std::uint32_t pair, const CancelFilter& filter) {
   CancelMarks marks = known != nullptr ? *known : CancelMarks{};
   for (const std::uint8_t side : {kBuy, kSell}) {
     const OrderSlot newest = state_.orders.pairs[pair].newest[side & 1U];
+    if (newest != kNoOrder && filter.group == CancelFilter::kOrphans) {
+      marks.last_orphan_id = std::max(marks.last_orphan_id, state_.orders[newest].id);
+      continue;
+    }
     for (const bool has_trigger : {false, true}) {
       if (newest != kNoOrder && filter.Has(side, has_trigger)) {
         marks.last_ids[CancelMarks::KindOf(side, has_trigger)] = state_.orders[newest].id;

@@ -12,6 +12,8 @@
 #include "engine/config/pool_sizes.h"
 #include "engine/dedup/deduplicator.h"
 #include "engine/events/event_writer.h"
+#include "engine/guards/connection_guards.h"
+#include "engine/guards/held_countdowns.h"
 #include "engine/losses/timeline_tables.h"
 #include "engine/matching/matcher.h"
 #include "engine/memory/keyed_table.h"
@@ -123,10 +125,8 @@ RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
   }
   ReportMigration(slot, rejection);
   // After the report, because the target's history and market data take the symbol over there.
-  if (migration.role == Role::OPEN && (before == Role::COMING || before == Role::FROZEN) &&
-      !CurrentSymbol().IsClosed()) {
-    reporter_.Unsolicited(
-        [&] { matcher_.mass_cancels().CancelFrozenOrders(current_.parties.symbol); });
+  if (migration.role == Role::OPEN && (before == Role::COMING || before == Role::FROZEN)) {
+    reporter_.Unsolicited([&] { CancelOverdueOrders(); });
   }
   return RejectReason::NONE;
 }
@@ -240,7 +240,8 @@ bool MigrationCommands::EndPendingWork() {
       }
     }
   }
-  return is_done;
+  return ConnectionGuards(state_, current_, events_, matcher_).CancelForMigration(symbol, budget) &&
+         is_done;
 }
 
 void MigrationCommands::Freeze(SymbolMigration& migration) {
@@ -252,6 +253,7 @@ void MigrationCommands::Freeze(SymbolMigration& migration) {
     return;
   }
   migration.role = Role::FROZEN;
+  HeldCountdowns(state_).Hold(current_.parties.symbol);
   migration.status = symbol.record.status;
   state_.symbols.SetStatus(symbol, sbe::TradingStatus::CLOSED);
   const PartTotals totals = exporter_.SumParts(symbol, migration.status);
@@ -293,16 +295,24 @@ void MigrationCommands::Reopen(SymbolMigration& migration) {
   WriteDefinitionImage(reporter_, symbol);
 }
 
+void MigrationCommands::CancelOverdueOrders() {
+  HeldCountdowns(state_).Resume(current_.parties.symbol, matcher_.mass_cancels());
+  if (!CurrentSymbol().IsClosed()) {
+    matcher_.mass_cancels().CancelFrozenOrders(current_.parties.symbol);
+  }
+}
+
 void MigrationCommands::AbortImport(SymbolMigration& migration) {
   migration.role = Role::AWAY;
   migration.parts = 0;
+  HeldCountdowns(state_).Drop(current_.parties.symbol);
   DropImportedParts(state_, events_, CurrentSymbol());
   WriteDefinitionImage(reporter_, CurrentSymbol());
 }
 
 void MigrationCommands::Leave(SymbolMigration& migration) {
   migration.role = Role::AWAY;
-  migration.parts -= kPartsBeforeOrders;
+  migration.parts -= kPartsBeforeOrders + HeldCountdowns(state_).Drop(current_.parties.symbol);
   SumExportedLocks(state_.orders, CurrentSymbol());
   WriteDefinitionImage(reporter_, CurrentSymbol());
 }
@@ -332,8 +342,8 @@ RejectReason MigrationCommands::Own(std::uint32_t symbol_id, std::uint64_t numbe
   migration.SetCluster({});
   state_.migrations.Set(slot, migration);
   ReportMigration(slot, RejectReason::NONE);
-  if (reopens && !CurrentSymbol().IsClosed()) {
-    matcher_.mass_cancels().CancelFrozenOrders(symbol);
+  if (reopens) {
+    CancelOverdueOrders();
   }
   return RejectReason::NONE;
 }

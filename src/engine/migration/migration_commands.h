@@ -66,12 +66,14 @@ class MigrationCommands {
 
   // The symbol stays LEAVING while it has pending work, and the Coordinator repeats the step.
   void Freeze(SymbolMigration& migration);
-  // Cancels the marked orders, and those whose fills a durable session would miss on another
-  // cluster. Returns false if later entries have work left for the symbol.
+  // Cancels the marked orders, those under cancel on disconnect, and those whose fills a durable
+  // session would miss on another cluster. Returns false if later entries have work left.
   bool EndPendingWork();
   // Opens the symbol if its state equals the source's. Its orders lock their funds from then on.
   RejectReason OpenImported(SymbolMigration& migration, std::uint32_t parts, std::uint64_t hash);
   void Reopen(SymbolMigration& migration);
+  // Cancels the orders that should have ended while the symbol was closed for its migration.
+  void CancelOverdueOrders();
   void AbortImport(SymbolMigration& migration);
   void Leave(SymbolMigration& migration);
 

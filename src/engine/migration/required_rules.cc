@@ -56,6 +56,8 @@ std::uint32_t RequiredRules(std::span<const std::byte> part) {
       return PartAs<MigratedList>(part).working > 1 ? kRulesOfPayments : kRulesOfLists;
     case SymbolPartKind::kAuction:
       return kRulesOfAuctions;
+    case SymbolPartKind::kCountdown:
+      return kRulesOfOrderGuards;
     case SymbolPartKind::kSymbol:
     case SymbolPartKind::kRequest:
     case SymbolPartKind::kHistory:

@@ -12,6 +12,7 @@
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
 #include "engine/events/event_writer.h"
+#include "engine/guards/held_countdowns.h"
 #include "engine/memory/hash.h"
 #include "engine/migration/handover.h"
 #include "engine/state/asset_table.h"
@@ -217,6 +218,10 @@ void VisitPart(const EngineState& state, const Symbol& symbol, std::uint8_t stat
       return visitor(ListPart(state, orders.attributes.ListOf(slot)));
     case SymbolPartKind::kAuction:
       return visitor(AuctionPart(symbol));
+    case SymbolPartKind::kCountdown:
+      return visitor(MigratedCountdown{
+          .account = state.accounts[orders[slot].account].id,
+          .ends_ns = state.guards->countdowns.Find({orders[slot].account_symbol})->ends_ns});
     default:
       break;
   }
@@ -260,6 +265,9 @@ PartTotals SymbolExporter::SumParts(const Symbol& symbol, std::uint8_t status) c
   if (symbol.auction != AuctionTimes{}) {
     add(AuctionPart(symbol));
   }
+  ForEachMigratingCountdown(state_, state_.symbols.Find(symbol.record.id), [&](std::uint32_t pair) {
+    add(MigratedCountdown{.account = state_.accounts[orders.pairs[pair].account].id});
+  });
   return totals;
 }
 
@@ -267,8 +275,8 @@ std::span<const PartName> SymbolExporter::ListParts(QueryKind kind, const Symbol
                                                     const SymbolMigration& migration,
                                                     bool is_first_page) const {
   if (!list_) {
-    // An order has at most its own part, an iceberg's and a list's.
-    list_.emplace(3 * OrderTable::Slots(state_.engine_limits()));
+    // An order has at most its own part, an iceberg's, a list's and a countdown's.
+    list_.emplace(4 * OrderTable::Slots(state_.engine_limits()));
   }
   PartList& list = *list_;
   if (!is_first_page && list.kind == kind && list.hash == migration.hash) {
@@ -297,6 +305,10 @@ std::span<const PartName> SymbolExporter::ListParts(QueryKind kind, const Symbol
   if (symbol.auction != AuctionTimes{}) {
     *end++ = {SymbolPartKind::kAuction};
   }
+  ForEachMigratingCountdown(state_, state_.symbols.Find(symbol.record.id), [&](std::uint32_t pair) {
+    const OrderSlot oldest = PairCursor::AtStart(orders.pairs[pair]).Take(orders);
+    *end++ = {SymbolPartKind::kCountdown, orders[oldest].id};
+  });
   list.count = static_cast<std::size_t>(end - list.names);
   list.kind = kind;
   list.hash = migration.hash;

@@ -27,7 +27,8 @@ struct PartTotals {
   Int128 locked[2] = {0, 0};  // by the sell orders, by the buy orders
 };
 
-// Names one part of a symbol. A list has the id of its first open order.
+// Names one part of a symbol. A list has the id of its first open order, and a countdown that of
+// any order of its account.
 struct PartName {
   SymbolPartKind kind;
   std::uint64_t order_id = 0;

@@ -18,6 +18,7 @@
 #include "engine/checks/definition_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/config/pool_sizes.h"
+#include "engine/guards/held_countdowns.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/required_rules.h"
 #include "engine/state/current_command.h"
@@ -186,6 +187,9 @@ RejectReason SymbolImporter::ImportPart(std::span<const std::byte> part) {
       return ImportList(PartAs<MigratedList>(part));
     case SymbolPartKind::kAuction:
       return ImportAuction(symbol, PartAs<MigratedAuction>(part));
+    case SymbolPartKind::kCountdown:
+      HeldCountdowns(state_).Import(current_.parties.symbol, PartAs<MigratedCountdown>(part));
+      return RejectReason::NONE;
     case SymbolPartKind::kSymbol:
     case SymbolPartKind::kRequest:
     case SymbolPartKind::kHistory:

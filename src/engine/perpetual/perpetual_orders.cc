@@ -6,6 +6,7 @@
 
 #include "engine/checks/book_probe.h"
 #include "engine/checks/order_checks.h"
+#include "engine/sessions/guard_table.h"
 
 namespace lockstep {
 
@@ -310,14 +311,19 @@ void PerpetualOrders::ActivateStop(OrderSlot slot) {
       engine_.accounts[stop.account].IsActive() && !would_take &&
       checks_.AdmitsTriggered(parties, request) &&
       checks_.CheckMargin(stop.account, stop.symbol, request) == RejectReason::NONE;
-  state_.OrderAt(slot).other_id =
-      is_accepted ? engine_.symbols[stop.symbol].record.last_order_id + 1 : 0;
+  const std::uint64_t new_id = engine_.symbols[stop.symbol].record.last_order_id + 1;
+  state_.OrderAt(slot).other_id = is_accepted ? new_id : 0;
+  const OrderBinding* const binding = BindingOf(engine_, slot);  // it outlasts the stop
   matcher_.End(slot, 0,
                OrderReport::Expired(is_accepted ? EndReason::TRIGGERED : EndReason::REJECTED));
   if (is_accepted) {
     request.client_id = stop.ClientId();
     matcher_.stops().TriggerByTrades(is_exit ? PlaceExit(parties, request, stop.id, bracket)
                                              : Place(parties, request, stop.id));
+    if (binding != nullptr) {
+      engine_.guards->Bind(engine_.orders.Find(stop.symbol, new_id),
+                           {new_id, stop.symbol, binding->connection});
+    }
   }
 }
 

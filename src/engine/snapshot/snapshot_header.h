@@ -21,7 +21,7 @@ namespace lockstep {
 //   8  An open order is an iceberg, a symbol has a price range or an auction, or a countdown runs.
 //   9  There have been fee tiers, an account has a profile, a symbol has limits, an open order is
 //      pegged, a perpetual contract exists, there has been a durable session, an account has an
-//      owner, or work is pending or suspended.
+//      owner, there is a guard table, or work is pending or suspended.
 //  10  A service has kept records in the log, or there is a timeline table.
 struct SnapshotHeader {
   static constexpr std::uint64_t kMagic = 0x3145'4e49'474e'454cULL;  // "LENGINE1", little-endian
@@ -60,8 +60,9 @@ struct SnapshotHeader {
   // ---- since version 7 ----
   std::uint64_t last_list_id;
   std::uint32_t lists;
-  std::uint16_t has_pending_work;  // since rules 9: 0 or 1
-  std::uint16_t suspended_work;    // since rules 9: a SuspendedWork
+  std::uint8_t has_pending_work;  // since rules 9: 0 or 1
+  std::uint8_t has_guards;        // since rules 9: 0 or 1
+  std::uint16_t suspended_work;   // since rules 9: a SuspendedWork
   // ---- since version 8 ----
   std::uint32_t auctions;  // symbols with a price range or an auction
   std::uint32_t countdowns;

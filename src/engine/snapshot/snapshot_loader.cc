@@ -20,6 +20,7 @@
 #include "engine/perpetual/perpetual_markets.h"
 #include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
+#include "engine/snapshot/saved_guards.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_records.h"
@@ -429,6 +430,10 @@ Status LoadPendingWork(const Loading& in) {
   return in.state.HasPendingWork() ? Status::Ok() : Corrupt("the pending work is empty");
 }
 
+Status LoadGuards(const Loading& in) {
+  return in.header.has_guards == 0 ? Status::Ok() : LoadGuardTable(in.state, in.reader);
+}
+
 // The orders are also walked, because the running digest covers an order that no queue holds.
 Status VerifyDigest(const Loading& in) {
   return EngineDigest(in.state, in.deduplicator, in.perpetuals) == in.header.digest &&
@@ -438,17 +443,17 @@ Status VerifyDigest(const Loading& in) {
 }
 
 // In the order of the file.
-constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
-                               LoadPairs,          LoadSources,    LoadBalances,
-                               LoadRestingOrders,  LoadRequests,   LoadSequencedRequests,
-                               LoadTransfers,      LoadMigrations, LoadWaitingOrders,
-                               LoadExtendedOrders, LoadLists,      LoadAuctions,
-                               LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
-                               LinkOwners,         LoadLimits,     LoadContracts,
-                               LoadSolvency,       LoadCustody,    LoadSessions,
-                               LoadOwners,         CountPayments,  LoadPendingWork,
-                               LoadServiceRecords, LoadTimeline,   VerifyDigest,
-                               CountExportedLocks};
+constexpr std::array kSteps = {LoadAssets,         LoadSymbols,        LoadAccounts,
+                               LoadPairs,          LoadSources,        LoadBalances,
+                               LoadRestingOrders,  LoadRequests,       LoadSequencedRequests,
+                               LoadTransfers,      LoadMigrations,     LoadWaitingOrders,
+                               LoadExtendedOrders, LoadLists,          LoadAuctions,
+                               LoadCountdowns,     LoadFeeTiers,       LoadProfiles,
+                               LinkOwners,         LoadLimits,         LoadContracts,
+                               LoadSolvency,       LoadCustody,        LoadSessions,
+                               LoadOwners,         CountPayments,      LoadPendingWork,
+                               LoadGuards,         LoadServiceRecords, LoadTimeline,
+                               VerifyDigest,       CountExportedLocks};
 
 }  // namespace
 

@@ -15,6 +15,7 @@
 #include "engine/perpetual/perpetual_markets.h"
 #include "engine/records/record_table.h"
 #include "engine/snapshot/saved_attributes.h"
+#include "engine/snapshot/saved_guards.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_records.h"
@@ -272,6 +273,7 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          (state_.sessions == nullptr || state_.sessions->Write(writer)) &&
          (header.sub_accounts == 0 || SaveOwners(state_, writer)) &&
          (header.has_pending_work == 0 || state_.pending->Write(writer)) &&
+         (header.has_guards == 0 || SaveGuardTable(state_, writer)) &&
          (state_.records == nullptr || state_.records->Write(writer)) &&
          (state_.timeline == nullptr || state_.timeline->Write(writer));
 }
@@ -323,6 +325,7 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
 
   header.sub_accounts = state_.customers.count();
   header.has_pending_work = state_.HasPendingWork() ? 1 : 0;
+  header.has_guards = state_.guards == nullptr ? 0 : 1;
   header.suspended_work = static_cast<std::uint16_t>(state_.suspended);
   header.has_records = state_.records == nullptr ? 0 : 1;
   header.has_timeline = state_.timeline == nullptr ? 0 : 1;
@@ -338,7 +341,7 @@ std::uint32_t SnapshotSaver::ChooseVersion(const SnapshotHeader& header) const {
   const AttributeTable::Totals& totals = state_.orders.attributes.totals();
   if ((header.fee_asset | header.account_profiles | header.symbol_limits | totals.pegged |
        header.contracts | header.session_accounts | header.sub_accounts | header.has_pending_work |
-       header.suspended_work) != 0) {
+       header.has_guards | header.suspended_work) != 0) {
     return 9;
   }
   if ((totals.icebergs | header.auctions | header.countdowns) != 0) {

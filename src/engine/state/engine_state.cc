@@ -19,6 +19,7 @@
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 #include "engine/records/record_table.h"
+#include "engine/sessions/guard_table.h"
 #include "engine/state/account_profiles.h"
 #include "engine/state/applied_numbers.h"
 #include "engine/state/asset_table.h"
@@ -107,6 +108,7 @@ void EngineState::Reset() {
   records.reset();
   custody.reset();
   sessions.reset();
+  guards.reset();
   pending.reset();
   timeline.reset();
   Restore(0, InitialSizes(limits_), false);
@@ -223,6 +225,39 @@ PendingWork& EngineState::OpenPendingWork() {
   return *pending;
 }
 
+bool EngineState::HasMark(OrderSlot slot) const {
+  const Order& order = orders[slot];
+  const CancelMarks* const marks =
+      pending->marks.rows().empty() ? nullptr : pending->marks.Find({order.account_symbol});
+  return marks != nullptr &&
+         (marks->Has(order) || (order.id <= marks->last_orphan_id && IsOrphan(*this, slot)));
+}
+
+GuardTable& OpenGuards(EngineState& state) {
+  if (state.guards == nullptr) {
+    const EngineLimits& sizes = state.engine_limits();
+    state.guards = std::make_unique<GuardTable>(sizes, OrderTable::Slots(sizes));
+  }
+  return *state.guards;
+}
+
+const OrderBinding* BindingOf(const EngineState& state, OrderSlot slot) {
+  return state.guards == nullptr ? nullptr : state.guards->BindingOf(slot, state.orders[slot]);
+}
+
+bool IsOrphan(const EngineState& state, OrderSlot slot) {
+  const OrderBinding* const binding = BindingOf(state, slot);
+  if (binding == nullptr) {
+    return false;
+  }
+  const std::uint64_t account = state.accounts[state.orders[slot].account].id;
+  const auto [id, writer] = binding->connection;
+  if (writer != 0) {
+    return state.guards->connections.Find({account, id, writer}) == nullptr;
+  }
+  return state.sessions == nullptr || state.sessions->connections.Find({account, id}) == nullptr;
+}
+
 TimelineTables& OpenTimeline(EngineState& state) {
   if (state.timeline == nullptr) {
     state.timeline = std::make_unique<TimelineTables>(state.engine_limits());
@@ -257,7 +292,7 @@ std::uint64_t EngineState::Digest() const {
          profiles.digest() + (custody == nullptr ? 0 : custody->Digest()) +
          (records == nullptr ? 0 : records->Digest()) +
          (sessions == nullptr ? 0 : sessions->Digest()) + customers.digest() +
-         (HasPendingWork() ? pending->Digest() : 0) +
+         (HasPendingWork() ? pending->Digest() : 0) + (guards == nullptr ? 0 : guards->Digest()) +
          (timeline == nullptr ? 0 : timeline->Digest()) +
          (suspended == SuspendedWork::kNone ? 0 : Mix(std::to_underlying(suspended), 24));
 }

@@ -43,9 +43,11 @@
 
 namespace lockstep {
 
+class GuardTable;
 class ServiceRecords;
 class TimelineListener;
 class TimelineTables;
+struct OrderBinding;
 struct TimelineState;
 
 // Engine time, which comes from the log alone.
@@ -186,13 +188,12 @@ class EngineState {
   PendingWork& OpenPendingWork();
   [[nodiscard]] bool HasPendingWork() const { return pending != nullptr && !pending->IsEmpty(); }
   // Whether a CancelAll has named the order, and has not reached it yet. Such an order never trades.
-  [[nodiscard]] bool IsMarked(OrderSlot slot) const {
-    return pending != nullptr && pending->IsMarked(orders[slot]);
-  }
+  [[nodiscard]] bool IsMarked(OrderSlot slot) const { return pending != nullptr && HasMark(slot); }
 
   // ---- countdowns ----
 
-  // An account has one countdown for all symbols, under pair 0, and one per contract.
+  // An account has one countdown for all symbols, under pair 0, and one per contract. A spot symbol
+  // has one only if a migration has brought it.
   [[nodiscard]] std::uint32_t CountdownSlot(AccountSlot account, std::uint32_t pair) const {
     return pair == 0 ? std::uint32_t{account} : engine_limits().max_accounts + pair;
   }
@@ -240,6 +241,7 @@ class EngineState {
   std::unique_ptr<ServiceRecords> records;   // null before OpenRecords
   std::unique_ptr<CustodyTables> custody;    // null before OpenCustody
   std::unique_ptr<SessionTable> sessions;    // null before OpenSessions
+  std::unique_ptr<GuardTable> guards;        // null before OpenGuards
   std::unique_ptr<PendingWork> pending;      // null before OpenPendingWork
   std::unique_ptr<TimelineTables> timeline;  // null before OpenTimeline
   TimelineListener* timeline_listener = nullptr;
@@ -248,6 +250,8 @@ class EngineState {
   mutable std::uint64_t probed_orders = 0;
 
  private:
+  [[nodiscard, gnu::noinline]] bool HasMark(OrderSlot slot) const;
+
   EngineLimits limits_;
   PoolSizes sizes_;
   std::optional<PoolSizes> next_sizes_;
@@ -262,6 +266,13 @@ class EngineState {
   return !symbol.IsClosed() || (state.rules() >= kRulesOfListingChanges && !symbol.is_contract &&
                                 !state.migrations.IsElsewhere(symbol.record.id));
 }
+
+// Creates the table, unless it exists.
+GuardTable& OpenGuards(EngineState& state);
+// Returns null unless the open order ends with the connection that placed it.
+[[nodiscard]] const OrderBinding* BindingOf(const EngineState& state, OrderSlot slot);
+// Whether the open order is bound to a connection that has ended.
+[[nodiscard]] bool IsOrphan(const EngineState& state, OrderSlot slot);
 
 // Creates the tables, unless they exist.
 TimelineTables& OpenTimeline(EngineState& state);

@@ -24,9 +24,12 @@ namespace lockstep {
 
 // Which of an account's orders a CancelAll names.
 struct CancelFilter {
+  // The group of the orders whose connection has ended. Has does not know them: see IsOrphan.
+  static constexpr std::uint8_t kOrphans = UINT8_MAX;
+
   std::uint16_t symbol = 0;  // a slot; 0: all symbols that accept cancels
   std::uint8_t side = 0;     // 0: both
-  std::uint8_t group = 0;    // an OrderGroup
+  std::uint8_t group = 0;    // an OrderGroup, or kOrphans
 
   [[nodiscard]] bool Has(std::uint8_t order_side, bool has_trigger) const {
     const auto wanted = static_cast<OrderGroup>(group);
@@ -41,12 +44,13 @@ struct CancelFilter {
 // The orders of one account and symbol that are still to be cancelled.
 struct CancelMarks {
   std::array<std::uint64_t, 4> last_ids{};  // by KindOf
+  std::uint64_t last_orphan_id = 0;         // marks only the orders whose connection has ended
 
   static std::size_t KindOf(std::uint8_t side, bool has_trigger) {
     return (side & 1U) + (has_trigger ? 2U : 0U);
   }
   [[nodiscard]] std::uint64_t LastId(std::uint8_t side) const {
-    return std::max(last_ids[KindOf(side, false)], last_ids[KindOf(side, true)]);
+    return std::max({last_ids[KindOf(side, false)], last_ids[KindOf(side, true)], last_orphan_id});
   }
   [[nodiscard]] bool Has(const Order& order) const {
     return order.id <= last_ids[KindOf(order.side, order.HasTrigger())];
@@ -104,11 +108,6 @@ class PendingWork {
 
   [[nodiscard]] bool IsEmpty() const {
     return sweeps.rows().empty() && auctions.rows().empty() && delistings.rows().empty();
-  }
-  [[nodiscard, gnu::noinline]] bool IsMarked(const Order& order) const {
-    const CancelMarks* const found =
-        marks.rows().empty() ? nullptr : marks.Find({order.account_symbol});
-    return found != nullptr && found->Has(order);
   }
 
   [[nodiscard]] std::uint64_t Digest() const {

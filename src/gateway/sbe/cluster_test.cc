@@ -18,7 +18,10 @@
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Redirect.h"
 #include "lockstep_sbe/SessionReject.h"
+#include "lockstep_sbe/Tick.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
+#include "protocol/sessions.h"
 #include "testing/support/lease.h"
 
 namespace lockstep {
@@ -282,6 +285,18 @@ TEST_F(SbeClusterTest, LeaderAnnouncesItsSuccessorBeforeSteppingDown) {
   leadership_.SetLeader(3);  // the sessions already know this
   client.SendMessage(NewOrderMessage(1));
   ExpectRedirect(client.Receive(), 1, 3);
+}
+
+TEST_F(SbeClusterTest, AnIdleSessionProtectsItsAccountWheneverItsNodeLeads) {
+  fixture_.engine->ActivateRules(kRulesOfOrderGuards);
+  const WireClient client = fixture_.LoggedOn(fixture_.trader, {.cancel_on_disconnect = 1});
+  for (const unsigned term : {1U, 2U}) {
+    Lead(term);
+    const Bytes command = fixture_.engine->AwaitCommands(term).back();
+    ASSERT_EQ(TemplateOf(command), sbe::Tick::sbeTemplateId());
+    EXPECT_EQ(Decode<sbe::Tick>(command).header().flags(), kCommandGuardsAccount);
+    LoseLeadership();
+  }
 }
 
 TEST_F(SbeClusterTest, OnlyTheLeaderCancelsOnDisconnect) {

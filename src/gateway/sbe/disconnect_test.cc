@@ -79,6 +79,12 @@ TEST(CancelOnDisconnect, AppliesOnlyToLoggedOnSessionsThatRequestedIt) {
   EXPECT_EQ(TemplateOf(seen.at(0)), sbe::NewOrder::sbeTemplateId());
 }
 
+TEST(CancelOnDisconnect, OlderRulesRefuseItForOneConnection) {
+  const GatewayFixture fixture;
+  WireClient client = fixture.ConnectAndLogon(fixture.trader, {.cancel_on_disconnect = 2});
+  ExpectEndAfterReject(client, sbe::SessionError::PERMISSION_DENIED);
+}
+
 TEST(CancelOnDisconnect, WaitsForRoomInTheRing) {
   GatewayFixture fixture({}, nullptr, 4'096);
   fixture.engine->HoldCommands(true);

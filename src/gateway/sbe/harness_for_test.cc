@@ -364,7 +364,7 @@ Bytes GatewayFixture::LogonMessage(const Bytes& challenge, const ApiCredentials&
                 std::as_bytes(std::span(&timestamp_ns, 1))});
   return Message<sbe::Logon>([&](sbe::Logon& logon) {
     logon.timestampNs(timestamp_ns).lastPrivateSequence(options.resend_after.value_or(0));
-    logon.cancelOnDisconnect(options.cancel_on_disconnect ? 1 : 0);
+    logon.cancelOnDisconnect(options.cancel_on_disconnect);
     logon.resend(options.resend_after.has_value() ? 1 : 0)
         .countsRequests(options.flags_resends        ? kSequencedWithResume
                         : options.sequences_requests ? std::uint8_t{1}

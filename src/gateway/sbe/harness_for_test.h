@@ -105,7 +105,7 @@ class WireClient {
 };
 
 struct WireLogon {
-  bool cancel_on_disconnect = false;
+  std::uint8_t cancel_on_disconnect = 0;
   std::optional<std::uint64_t> resend_after = std::nullopt;
   std::int64_t timestamp_offset_ns = 0;
   bool sequences_requests = false;

@@ -94,8 +94,8 @@ class Session final : public EgressSession {
   // Sends a NewLeaderEvent if the session is logged on.
   void NotifyLeader(const LeaderHint& hint);
 
-  // Whether the end of this session must cancel the account's orders. Returns true only once, and
-  // only if the session was logged on and requested cancel on disconnect.
+  // Ends the session, and returns whether that must cancel orders. Returns true only once, and only
+  // if the session was logged on and requested cancel on disconnect.
   [[nodiscard]] bool TakeCancelOnDisconnect();
 
   // Submits that cancel now and tracks it as in flight. False: it could not be written.
@@ -104,7 +104,10 @@ class Session final : public EgressSession {
   [[nodiscard]] bool cancel_on_disconnect() const { return cancel_on_disconnect_; }
   [[nodiscard]] SessionId id() const { return id_; }
   [[nodiscard]] Origin origin() const {
-    return {.session = id_, .account = account_, .is_operator = input_.share() == nullptr};
+    return {.session = id_,
+            .account = account_,
+            .flags = guard_flag_,
+            .is_operator = input_.share() == nullptr};
   }
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] OutboundQueue& outbound() { return outbound_; }
@@ -147,6 +150,9 @@ class Session final : public EgressSession {
   void CloseMalformed(std::string_view text);
   void EnterClosing();
   void PumpEvents();
+  // Tells the engine, once in each ingress epoch, if this session protects all orders of the account.
+  // They may come from other connections, so this cannot wait for a command.
+  void GuardAccount();
   void CheckKeyStillValid();
   // Without READ, a session gets only the responses to its own commands.
   [[nodiscard]] bool MayRead() const { return (permissions_ & kPermissionRead) != 0; }
@@ -170,8 +176,9 @@ class Session final : public EgressSession {
   std::string api_key_;
   std::uint64_t key_generation_ = 0;
   std::uint32_t permissions_ = 0;
-  bool cancel_requested_ = false;
-  // Equals cancel_requested_ from logon until TakeCancelOnDisconnect.
+  std::uint16_t guard_flag_ = 0;              // for CommandHeader; 0: no cancel on disconnect
+  std::uint64_t guarded_epoch_ = UINT64_MAX;  // the ingress epoch of the last GuardAccount
+  // With a guard flag, true from logon until TakeCancelOnDisconnect.
   bool cancel_on_disconnect_ = false;
   bool resend_requested_ = false;
   std::uint64_t resend_after_ = 0;

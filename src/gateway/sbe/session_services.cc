@@ -86,7 +86,7 @@ LeaderHint SessionServices::Announce(std::int32_t member) {
 }
 
 void SessionServices::OnSessionEnded(Session& session) {
-  // Only the leader can honour cancel on disconnect.
+  // Only the leader can log the end. The engine itself ends the sessions of a former leader.
   if (session.TakeCancelOnDisconnect() && stop.error != sbe::SessionError::STORAGE_FAILED &&
       in_flight.AcceptsCommands()) {
     Count(counters.cancels_on_disconnect);

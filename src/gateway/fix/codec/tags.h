@@ -219,6 +219,7 @@ inline constexpr Tag kStrategyId = 7940;
 inline constexpr Tag kCancelOnDisconnect = 8013;
 inline constexpr Tag kDropCopyFlag = 9406;
 inline constexpr Tag kSessionsOnAllClusters = 20001;
+inline constexpr Tag kCancelOwnOrdersOnly = 20004;
 inline constexpr Tag kRecvWindow = 25000;
 inline constexpr Tag kSelfTradePreventionMode = 25001;
 inline constexpr Tag kCancelRestrictions = 25002;

@@ -128,6 +128,7 @@ void DurableSession::Open(const Logon& logon) {
   is_client_in_sync_ = logon.number == 1;
   heartbeats_ = HeartbeatTimer(logon.heartbeat_seconds, services_.monotonic_ns);
   const int options = (logon.cancels_on_disconnect ? kSessionCancelsOnDisconnect : 0) |
+                      (logon.cancels_own_orders ? kSessionCancelsOwnOrders : 0) |
                       (logon.is_drop_copy ? kSessionIsDropCopy : 0) |
                       (logon.follows_migrations ? kSessionFollowsMigrations : 0);
   steps_.Submit({.kind = StepKind::OPEN,
@@ -177,6 +178,8 @@ void DurableSession::Reset(const Message& message) {
   } else if (logon.api_key != context_.logon.api_key ||
              logon.is_drop_copy != context_.logon.is_drop_copy) {
     LogOut("A Logon within a session must keep its API key and DropCopyFlag.");
+  } else if (logon.cancels_own_orders != context_.logon.cancels_own_orders) {
+    LogOut("A Logon within a session must keep its CancelOwnOrdersOnly (20004).");
   } else {
     Open(logon);
   }

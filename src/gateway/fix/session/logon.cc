@@ -75,6 +75,7 @@ void ReadLogon(const Message& message, Logon& logon) {
   logon.resets_numbers = message.Flag(tag::kResetSeqNumFlag);
   logon.is_drop_copy = message.Flag(tag::kDropCopyFlag);
   logon.cancels_on_disconnect = message.Flag(tag::kCancelOnDisconnect);
+  logon.cancels_own_orders = message.Flag(tag::kCancelOwnOrdersOnly);
   logon.follows_migrations = message.Flag(tag::kSessionsOnAllClusters);
   logon.only_own_responses = message.Int(tag::kResponseMode) == kResponseModeOnlyAcks;
   logon.api_key = message.Text(tag::kUsername);
@@ -117,6 +118,9 @@ Verdict CheckLogonOptions(const Message& message, const Logon& logon) {
   }
   if (message.Int(tag::kExecutionReportType).value_or(kFullReports) != kFullReports) {
     return Malformed("ExecutionReportType (25045) must be 1: all reports are full.");
+  }
+  if (logon.cancels_own_orders && !logon.cancels_on_disconnect) {
+    return Malformed("CancelOwnOrdersOnly (20004) needs CancelOnDisconnect (8013).");
   }
   if (logon.port == Port::kMarket &&
       (logon.is_drop_copy || logon.cancels_on_disconnect || logon.follows_migrations)) {
@@ -192,6 +196,10 @@ Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) 
   if (logon.is_drop_copy && logon.cancels_on_disconnect) {
     return LogonRefusal{LogonFailure::kPermission,
                         "A drop copy cannot cancel on disconnect (8013)."};
+  }
+  if (logon.cancels_own_orders && services.reference.rules() < kRulesOfOrderGuards) {
+    return LogonRefusal{LogonFailure::kUnavailable,
+                        "CancelOwnOrdersOnly (20004) needs rules 9 on this cluster."};
   }
   if (logon.IsDurable() && services.reference.rules() < kRulesOfSessions) {
     return LogonRefusal{LogonFailure::kUnavailable, "Durable sessions need rules " +

@@ -34,6 +34,7 @@ struct Logon {
   bool resets_numbers = false;         // ResetSeqNumFlag; implies number 1
   bool is_drop_copy = false;           // DropCopyFlag, or a key without TRADE
   bool cancels_on_disconnect = false;  // standard order entry only
+  bool cancels_own_orders = false;     // limits that to the orders of this connection
   bool follows_migrations = false;     // standard order port only
   bool only_own_responses = false;     // Binance's ResponseMode 2
   std::string api_key = {};
