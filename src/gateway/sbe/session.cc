@@ -20,6 +20,8 @@
 #include "protocol/commands.h"
 #include "protocol/due_work.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
+#include "protocol/sessions.h"
 #include "protocol/shape.h"
 
 namespace lockstep {
@@ -220,10 +222,18 @@ void Session::OnLogon(std::span<const std::byte> message) {
     Close(Error::PERMISSION_DENIED, "cancelOnDisconnect needs a key with TRADE");
     return;
   }
+  const bool cancels_own_orders = logon.cancelOnDisconnect() == kLogonCancelsOwnOrders;
+  if (cancels_own_orders && services_.rules < kRulesOfOrderGuards) {
+    Count(services_.counters.logon_failures);
+    Close(Error::PERMISSION_DENIED, "cancelOnDisconnect = 2 needs rules 9 on this cluster");
+    return;
+  }
   account_ = key->account;
   permissions_ = key->permissions;
   api_key_ = claim.api_key;
-  cancel_requested_ = logon.cancelOnDisconnect() != 0;
+  if (logon.cancelOnDisconnect() != 0) {
+    guard_flag_ = cancels_own_orders ? kCommandGuardsOwnOrders : kCommandGuardsAccount;
+  }
   resend_requested_ = logon.resend() != 0;
   commands_.OnLogon(logon.countsRequests() != 0, logon.countsRequests() == kSequencedWithResume);
   resend_after_ = logon.lastPrivateSequence();
@@ -237,7 +247,8 @@ void Session::CompleteLogon(std::uint64_t last_private_sequence) {
     return Close(Error::TOO_MANY_CONNECTIONS, kTooManySessionsText);
   }
   state_ = State::kActive;
-  cancel_on_disconnect_ = cancel_requested_;
+  cancel_on_disconnect_ = guard_flag_ != 0;
+  GuardAccount();
   services_.events.RecordLast(account_, last_private_sequence);
   services_.egress.Join(id_, account_);
   Count(services_.counters.sessions_open);
@@ -413,6 +424,7 @@ bool Session::OnTick() {
     return true;
   }
   CheckKeyStillValid();
+  GuardAccount();
   EndMigratedSubscriptions();
   commands_.SendHeld();  // the ring may have room now
   if (state_ == State::kActive && now_ns - last_received_ns_ >= services_.limits.idle_timeout_ns) {
@@ -515,7 +527,22 @@ void Session::RejectMessage(std::span<const std::byte> message, sbe::SessionErro
            .bytes());
 }
 
-bool Session::TakeCancelOnDisconnect() { return std::exchange(cancel_on_disconnect_, false); }
+void Session::GuardAccount() {
+  if (!cancel_on_disconnect_ || guard_flag_ != kCommandGuardsAccount ||
+      services_.rules < kRulesOfOrderGuards || services_.stop.error != Error::NONE) {
+    return;
+  }
+  const std::uint64_t epoch = services_.in_flight.ingress_epoch();
+  if (epoch != guarded_epoch_ && services_.in_flight.AcceptsCommands() &&
+      services_.ingress.SubmitGuard(origin(), services_.clock.WallNs())) {
+    guarded_epoch_ = epoch;
+  }
+}
+
+bool Session::TakeCancelOnDisconnect() {
+  EnterClosing();  // no held command may follow the cancel
+  return std::exchange(cancel_on_disconnect_, false);
+}
 
 bool Session::SubmitDisconnectCancel() {
   if (!commands_.SubmitDisconnectCancel()) {

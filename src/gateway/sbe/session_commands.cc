@@ -263,7 +263,8 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
   }
   std::uint64_t only_in = Leadership::kNoIngressEpoch;
   if (command.is_sequenced) {
-    from.flags = services_.rules < kRulesOfSequencedRequests ? 0 : kCommandIsSequenced;
+    from.flags |=
+        services_.rules < kRulesOfSequencedRequests ? std::uint16_t{0} : kCommandIsSequenced;
     if (flags_resends_) {
       if (!KeepsOrder()) {
         RedirectToLeader(request_id, template_id);
