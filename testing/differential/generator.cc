@@ -872,6 +872,7 @@ Message Generator::Garbage(Message command) {
   if (command.size() >= kMessageHeaderBytes) {
     const std::uint16_t template_id = ReadMessageHeader(command).template_id;
     if (template_id == sbe::CommitRecords::sbeTemplateId() ||
+        template_id == sbe::CopyTerm::sbeTemplateId() ||
         FamilyOf(template_id) == CommandFamily::kTimeline ||
         FamilyOf(template_id) == CommandFamily::kMigration ||
         FamilyOf(template_id) == CommandFamily::kContract) {

@@ -225,12 +225,12 @@ PendingWork& EngineState::OpenPendingWork() {
   return *pending;
 }
 
-bool EngineState::HasMark(OrderSlot slot) const {
-  const Order& order = orders[slot];
-  const CancelMarks* const marks =
-      pending->marks.rows().empty() ? nullptr : pending->marks.Find({order.account_symbol});
+bool HasCancelMark(const EngineState& state, OrderSlot slot) {
+  const Order& order = state.orders[slot];
+  const auto& all = state.pending->marks;
+  const CancelMarks* const marks = all.rows().empty() ? nullptr : all.Find({order.account_symbol});
   return marks != nullptr &&
-         (marks->Has(order) || (order.id <= marks->last_orphan_id && IsOrphan(*this, slot)));
+         (marks->Has(order) || (order.id <= marks->last_orphan_id && IsOrphan(state, slot)));
 }
 
 GuardTable& OpenGuards(EngineState& state) {

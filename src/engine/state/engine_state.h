@@ -43,6 +43,7 @@
 
 namespace lockstep {
 
+class EngineState;
 class GuardTable;
 class ServiceRecords;
 class TimelineListener;
@@ -82,6 +83,9 @@ class CollateralSource {
  protected:
   ~CollateralSource() = default;
 };
+
+// The slow half of EngineState::IsMarked. Requires the table of pending work.
+[[nodiscard, gnu::noinline]] bool HasCancelMark(const EngineState& state, OrderSlot slot);
 
 class EngineState {
  public:
@@ -188,7 +192,9 @@ class EngineState {
   PendingWork& OpenPendingWork();
   [[nodiscard]] bool HasPendingWork() const { return pending != nullptr && !pending->IsEmpty(); }
   // Whether a CancelAll has named the order, and has not reached it yet. Such an order never trades.
-  [[nodiscard]] bool IsMarked(OrderSlot slot) const { return pending != nullptr && HasMark(slot); }
+  [[nodiscard]] bool IsMarked(OrderSlot slot) const {
+    return pending != nullptr && HasCancelMark(*this, slot);
+  }
 
   // ---- countdowns ----
 
@@ -250,8 +256,6 @@ class EngineState {
   mutable std::uint64_t probed_orders = 0;
 
  private:
-  [[nodiscard, gnu::noinline]] bool HasMark(OrderSlot slot) const;
-
   EngineLimits limits_;
   PoolSizes sizes_;
   std::optional<PoolSizes> next_sizes_;

@@ -248,7 +248,7 @@ void Session::CompleteLogon(std::uint64_t last_private_sequence) {
   }
   state_ = State::kActive;
   cancel_on_disconnect_ = guard_flag_ != 0;
-  GuardAccount();
+  commands_.GuardAccount();
   services_.events.RecordLast(account_, last_private_sequence);
   services_.egress.Join(id_, account_);
   Count(services_.counters.sessions_open);
@@ -424,7 +424,7 @@ bool Session::OnTick() {
     return true;
   }
   CheckKeyStillValid();
-  GuardAccount();
+  commands_.GuardAccount();
   EndMigratedSubscriptions();
   commands_.SendHeld();  // the ring may have room now
   if (state_ == State::kActive && now_ns - last_received_ns_ >= services_.limits.idle_timeout_ns) {
@@ -525,18 +525,6 @@ void Session::RejectMessage(std::span<const std::byte> message, sbe::SessionErro
                           .retry_after_ms = retry_after_ms,
                           .text = text})
            .bytes());
-}
-
-void Session::GuardAccount() {
-  if (!cancel_on_disconnect_ || guard_flag_ != kCommandGuardsAccount ||
-      services_.rules < kRulesOfOrderGuards || services_.stop.error != Error::NONE) {
-    return;
-  }
-  const std::uint64_t epoch = services_.in_flight.ingress_epoch();
-  if (epoch != guarded_epoch_ && services_.in_flight.AcceptsCommands() &&
-      services_.ingress.SubmitGuard(origin(), services_.clock.WallNs())) {
-    guarded_epoch_ = epoch;
-  }
 }
 
 bool Session::TakeCancelOnDisconnect() {

@@ -150,9 +150,6 @@ class Session final : public EgressSession {
   void CloseMalformed(std::string_view text);
   void EnterClosing();
   void PumpEvents();
-  // Tells the engine, once in each ingress epoch, if this session protects all orders of the account.
-  // They may come from other connections, so this cannot wait for a command.
-  void GuardAccount();
   void CheckKeyStillValid();
   // Without READ, a session gets only the responses to its own commands.
   [[nodiscard]] bool MayRead() const { return (permissions_ & kPermissionRead) != 0; }
@@ -176,8 +173,7 @@ class Session final : public EgressSession {
   std::string api_key_;
   std::uint64_t key_generation_ = 0;
   std::uint32_t permissions_ = 0;
-  std::uint16_t guard_flag_ = 0;              // for CommandHeader; 0: no cancel on disconnect
-  std::uint64_t guarded_epoch_ = UINT64_MAX;  // the ingress epoch of the last GuardAccount
+  std::uint16_t guard_flag_ = 0;  // for CommandHeader; 0: no cancel on disconnect
   // With a guard flag, true from logon until TakeCancelOnDisconnect.
   bool cancel_on_disconnect_ = false;
   bool resend_requested_ = false;

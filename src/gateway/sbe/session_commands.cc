@@ -21,6 +21,7 @@
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "protocol/sessions.h"
 #include "protocol/text/order_limit_text.h"
 #include "protocol/timeline/continuity_guards.h"
 
@@ -488,6 +489,18 @@ void SessionCommands::RedirectToLeader(const RequestId& request_id, std::uint16_
                               .retry_after_ms = kNoLeaderRetryMs},
                              hint)
                     .bytes());
+}
+
+void SessionCommands::GuardAccount() {
+  if (!session_.cancel_on_disconnect_ || session_.guard_flag_ != kCommandGuardsAccount ||
+      services_.rules < kRulesOfOrderGuards || services_.stop.error != Error::NONE) {
+    return;
+  }
+  const std::uint64_t epoch = services_.in_flight.ingress_epoch();
+  if (epoch != guarded_epoch_ && services_.in_flight.AcceptsCommands() &&
+      services_.ingress.SubmitGuard(session_.origin(), services_.clock.WallNs())) {
+    guarded_epoch_ = epoch;
+  }
 }
 
 bool SessionCommands::SubmitDisconnectCancel() {

@@ -75,6 +75,9 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
 
   // Submits the account's cancel on disconnect. Returns false if it could not be written.
   [[nodiscard]] bool SubmitDisconnectCancel();
+  // Tells the engine, once in each ingress epoch, if this session protects all orders of the account.
+  // They may come from other connections, so this cannot wait for a command.
+  void GuardAccount();
 
   [[nodiscard]] std::size_t queries() const { return queries_; }
   // The number of outstanding commands and queries.
@@ -136,6 +139,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   bool was_redirected_ = false;  // redirected, and the client has not resent since
   // The ingress epoch in which the sequenced requests are known to be in order.
   std::uint64_t ordered_epoch_ = Leadership::kNoIngressEpoch;
+  std::uint64_t guarded_epoch_ = UINT64_MAX;  // the ingress epoch of the last GuardAccount
 };
 
 }  // namespace lockstep
