@@ -5,16 +5,29 @@ set(SBE_TOOL_JARS "${CMAKE_SOURCE_DIR}/build/tools/*" CACHE STRING "Class path o
 
 set(codec_dir ${CMAKE_BINARY_DIR}/codecs)
 set(codec_stamp ${codec_dir}/stamp)
+set(sbe_tool ${Java_JAVA_EXECUTABLE} -XX:TieredStopAtLevel=1 --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED
+  -Dsbe.output.dir=${codec_dir} -Dsbe.target.language=cpp
+  -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true
+  -cp "${SBE_TOOL_JARS}" uk.co.real_logic.sbe.SbeTool)
 add_custom_command(
   OUTPUT ${codec_stamp}
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${codec_dir}
-  COMMAND ${Java_JAVA_EXECUTABLE} -XX:TieredStopAtLevel=1 --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED
-          -Dsbe.output.dir=${codec_dir} -Dsbe.target.language=cpp
-          -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true
-          -cp "${SBE_TOOL_JARS}" uk.co.real_logic.sbe.SbeTool ${CMAKE_SOURCE_DIR}/schema/lockstep.xml
+  COMMAND ${sbe_tool} ${CMAKE_SOURCE_DIR}/schema/lockstep.xml
   COMMAND ${CMAKE_COMMAND} -E touch ${codec_stamp}
   DEPENDS ${CMAKE_SOURCE_DIR}/schema/lockstep.xml
   COMMENT "Generating SBE codecs" VERBATIM)
+
+# The codecs of the client schema, which only src/protocol/wire includes.
+set(client_codec_stamp ${codec_dir}/client_stamp)
+add_custom_command(
+  OUTPUT ${client_codec_stamp}
+  COMMAND ${sbe_tool} ${CMAKE_SOURCE_DIR}/schema/lockstep-client.xml
+  COMMAND ${CMAKE_COMMAND} -E touch ${client_codec_stamp}
+  DEPENDS ${codec_stamp} ${CMAKE_SOURCE_DIR}/schema/lockstep-client.xml
+  COMMENT "Generating the SBE codecs of the client schema" VERBATIM)
+# Names the headers' source, so that the build that rewrites them also recompiles their users.
+set_source_files_properties(${CMAKE_SOURCE_DIR}/src/protocol/wire/from_client.cc ${CMAKE_SOURCE_DIR}/src/protocol/wire/to_client.cc
+  PROPERTIES OBJECT_DEPENDS ${client_codec_stamp} SKIP_UNITY_BUILD_INCLUSION ON)
 
 set(text_form_dir ${codec_dir}/lockstep_sbe/text_form)
 set(text_form_inputs ${CMAKE_SOURCE_DIR}/cmake/text_form.py ${CMAKE_SOURCE_DIR}/schema/lockstep.xml ${CMAKE_SOURCE_DIR}/schema/text_form.txt)
@@ -33,7 +46,7 @@ add_custom_command(
   COMMAND ${Python3_EXECUTABLE} ${fix_tables_inputs} ${fix_tables}
   DEPENDS ${codec_stamp} ${fix_tables_inputs}
   COMMENT "Generating the FIX tables" VERBATIM)
-add_custom_target(lockstep_codecs_generated DEPENDS ${codec_stamp} ${text_form_dir}/tables.inc ${fix_tables})
+add_custom_target(lockstep_codecs_generated DEPENDS ${codec_stamp} ${client_codec_stamp} ${text_form_dir}/tables.inc ${fix_tables})
 
 # Our code checks lengths before it wraps a buffer, so the codecs need not check each access.
 add_library(lockstep_codecs INTERFACE)

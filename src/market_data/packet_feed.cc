@@ -9,6 +9,7 @@
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "protocol/entry.h"
 #include "protocol/frame.h"
+#include "protocol/wire/to_client.h"
 
 namespace lockstep {
 namespace {
@@ -31,8 +32,9 @@ void PacketFeed::AddEvent(std::span<const std::byte> message) {
 }
 
 void PacketFeed::AddDefinition(std::span<const std::byte> message) {
-  AddEvent(message);
-  const std::span<std::byte> copy = std::span(entry_).last(message.size());
+  const FrameBuffer definition = DefinitionForBothVersions(message);
+  AddEvent(definition);
+  const std::span<std::byte> copy = std::span(entry_).last(definition.size());
   Decode<sbe::SymbolDefinition>(copy).header().account(0);
   std::ranges::fill(copy.subspan(kMessageHeaderBytes + sbe::SymbolDefinition::replyEncodingOffset(),
                                  sbe::ReplyHeader::encodedLength()),

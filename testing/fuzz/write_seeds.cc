@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "protocol/entry.h"
 #include "protocol/frame.h"
 #include "testing/protocol_doc/sample_messages.h"
 
@@ -71,8 +72,13 @@ void WriteSeeds(const std::filesystem::path& folder) {
   std::vector<SampleMessage> samples = SampleCommands();
   const std::vector<SampleMessage> session = SampleSessionMessages();
   samples.insert(samples.end(), session.begin(), session.end());
-  const std::string logged_on = Step(kEmit, "12345") + Step(kLogon, std::string{2, 1, 1}) +
-                                Step(kEngine, "") + Step(kRead, std::string(64, 'r'));
+  for (const SampleMessage& sample : SampleVersionTwoCommands()) {
+    samples.push_back({sample.name + "_2", sample.bytes});
+  }
+  const auto logged_on = [](char version) {
+    return Step(kEmit, "12345") + Step(kLogon, std::string{2, 1, 1, version}) + Step(kEngine, "") +
+           Step(kRead, std::string(64, 'r'));
+  };
   std::string all;
   std::string all_steps;
   for (const SampleMessage& sample : samples) {
@@ -86,10 +92,12 @@ void WriteSeeds(const std::filesystem::path& folder) {
     Write(folder / "frame_parser", sample.name, "\x05" + frame);
     Write(folder / "session", sample.name, Step(kFramed, message));
     Write(folder / "session", sample.name + "_logged_on",
-          logged_on + Step(kFramed, message) + Step(kEngine, "") + Step(kRead, "0123456789"));
+          logged_on(static_cast<char>(ReadMessageHeader(sample.bytes).version)) +
+              Step(kFramed, message) + Step(kEngine, "") + Step(kRead, "0123456789"));
   }
   Write(folder / "frame_parser", "all", "\x03" + all);
-  Write(folder / "session", "all", logged_on + all_steps);
+  Write(folder / "session", "all", logged_on(1) + all_steps);
+  Write(folder / "session", "all_2", logged_on(2) + all_steps);
 }
 
 std::string Frame(unsigned char first, const std::string& payload) {

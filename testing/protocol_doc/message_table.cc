@@ -88,6 +88,8 @@ MessageTables::MessageTables(const std::string& schema_path) {
         if (member_tag == "type") {
           type.members.push_back({Attribute(member, "name"), Attribute(member, "primitiveType"),
                                   Attribute(member, "description")});
+        } else if (member_tag == "ref") {
+          type.members.push_back({Attribute(member, "name"), Attribute(member, "type"), {}});
         }
       }
     } else {
@@ -189,7 +191,8 @@ std::string MessageTables::Render(std::string_view name, std::span<const std::by
   WriteFrameHeader(framed.data(), message.size());
   std::ranges::copy(message, framed.begin() + kFrameHeaderBytes);
 
-  std::string text = fmt::format("### {} ({})\n\n", name, layout.id);
+  std::string text = fmt::format("### {} ({}){}\n\n", name, layout.id,
+                                 ReadMessageHeader(message).version == 2 ? ", version 2" : "");
   if (!layout.description.empty()) {
     text += Paragraph(layout.description + ".");
   }

@@ -2,6 +2,8 @@
 // "<!-- begin NAME -->" and "<!-- end NAME -->".
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
@@ -9,12 +11,17 @@
 #include <set>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "base/hex.h"
 #include "lockstep_sbe/Logon.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/SessionError.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/frame.h"
+#include "protocol/wire/to_client.h"
+#include "protocol/wire/wire_version.h"
 #include "testing/protocol_doc/message_table.h"
 #include "testing/protocol_doc/sample_messages.h"
 #include "testing/support/directories.h"
@@ -25,26 +32,8 @@ namespace {
 const std::string kDocument = testing_support::SourceDirectory() + "/docs/protocol.md";
 const std::string kLayouts = testing_support::SourceDirectory() + "/docs/protocol-messages.md";
 const std::string kSchema = testing_support::SourceDirectory() + "/schema/lockstep.xml";
-// Messages that only occur in the log or in a ring, so clients never receive them.
-const std::set<std::string> kNotOnTheWire = {
-    "Tick",          "SetPoolSizes",    "ActivateRules", "RulesActivated",   "EntryHeader",
-    "BatchEnd",      "LeadershipTerm",  "TransferOut",   "TransferIn",       "TransferDone",
-    "TransferBack",  "TransferReport",  "FundsMissing",  "TransferRow",      "TransferPair",
-    "MoveSymbol",    "ImportChunk",     "ImportAhead",   "MoveReport",       "SymbolPart",
-    "MarginRow",     "OpenInterestRow", "TimelineStep",  "TimelineReport",   "TimelineRow",
-    "SessionStep",   "SessionEvent",    "CommitRecords", "ApproveOpening",   "CreditOpening",
-    "OpeningReport", "RenameAsset",     "DelistSymbol",  "SetDepositCutoff", "CopyTerm",
-    "TermRow"};
-// Only the HTTP gateways and history use these.
-const std::set<std::string> kCustodyMessages = {
-    "SetCustodyTerms",       "AddDepositAddress", "AssignDepositAddress",
-    "ListWithdrawalAddress", "CreditDeposit",     "RequestWithdrawal",
-    "AdvanceWithdrawal",     "InternalTransfer",  "CollectFunds",
-    "ClosePositions",        "CustodyTerms",      "AddressReport",
-    "PaymentReport",         "Posting",           "HouseFunds",
-    "PositionsClosed",       "SetNetworkRules",   "ChangeDepositAddress",
-    "CreditExactDeposit",    "ReverseDeposit",    "ApproveDeposit",
-    "NetworkRules",          "CustodyBalance"};
+const std::string kClientSchema =
+    testing_support::SourceDirectory() + "/schema/lockstep-client.xml";
 
 std::string ReadFile(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
@@ -59,6 +48,23 @@ std::string RenderAll(MessageTables& tables, const std::vector<SampleMessage>& s
     shown.insert(sample.name);
   }
   return text;
+}
+
+// Returns the events as a client gets them. For version 2, only those that have another block.
+std::vector<SampleMessage> SentEvents(WireVersion version) {
+  std::vector<SampleMessage> events;
+  for (const SampleMessage& event : SampleEvents()) {
+    std::vector<std::byte> frame(kFrameHeaderBytes + event.bytes.size());
+    std::ranges::copy(event.bytes, frame.begin() + kFrameHeaderBytes);
+    std::vector<std::byte> sent;
+    AppendForClient(version, frame, sent);
+    sent.erase(sent.begin(), sent.begin() + kFrameHeaderBytes);
+    if (version == WireVersion::kOne ||
+        ReadMessageHeader(sent).block_length != ReadMessageHeader(event.bytes).block_length) {
+      events.push_back({event.name, sent});
+    }
+  }
+  return events;
 }
 
 // Replaces the text between the markers. Returns an empty string if the markers are missing.
@@ -76,30 +82,49 @@ std::string ReplacePart(const std::string& document, const std::string& name,
 
 TEST(ProtocolDoc, ShowsTheBytesThatTheCodecsWrite) {
   MessageTables tables(kSchema);
+  MessageTables client_tables(kClientSchema);
   std::set<std::string> shown;
   std::map<std::string, std::string> parts;
   parts["commands"] = RenderAll(tables, SampleCommands(), shown);
-  parts["events"] = RenderAll(tables, SampleEvents(), shown);
+  parts["events"] = RenderAll(tables, SentEvents(WireVersion::kOne), shown);
   parts["session messages"] = RenderAll(tables, SampleSessionMessages(), shown);
   parts["market data"] = RenderAll(tables, SampleMarketData(), shown);
+  parts["commands of version 2"] = RenderAll(client_tables, SampleVersionTwoCommands(), shown);
+  parts["events of version 2"] = RenderAll(client_tables, SentEvents(WireVersion::kTwo), shown);
   for (const char* composite :
        {"CommandHeader", "EventHeader", "ReplyHeader", "SymbolFilters", "ListedOrder"}) {
     parts[composite] = tables.RenderComposite(composite);
   }
   parts["enums"] = "| enum | values |\n|---|---|\n";
-  for (const char* name :
-       {"Side", "OrderType", "TimeInForce", "SelfTradePrevention", "OrderStatus", "ExecType",
-        "EndReason", "Liquidity", "BookAction", "TradingStatus", "AccountStatus",
-        "CancelReplaceMode", "ContingencyType", "OrderListStatus", "MarketDataKind"}) {
-    parts["enums"] += tables.RenderEnum(name);
+  for (const char* name : {"Side",
+                           "OrderType",
+                           "TimeInForce",
+                           "SelfTradePrevention",
+                           "OrderStatus",
+                           "ExecType",
+                           "EndReason",
+                           "Liquidity",
+                           "BookAction",
+                           "TradingStatus",
+                           "AccountStatus",
+                           "CancelReplaceMode",
+                           "ContingencyType",
+                           "OrderListStatus",
+                           "MarketDataKind",
+                           "HoldingSide",
+                           "HoldingChange",
+                           "AuctionState",
+                           "SymbolRole",
+                           "TransferState",
+                           "PegType",
+                           "CancelRestriction",
+                           "OrderGroup",
+                           "QueryKind"}) {
+    parts["enums"] += client_tables.RenderEnum(name);
   }
   EXPECT_TRUE(tables.problems().empty()) << tables.problems().front();
-
-  std::set<std::string> expected = tables.MessageNames();
-  std::erase_if(expected, [](const std::string& name) {
-    return kNotOnTheWire.contains(name) || kCustodyMessages.contains(name);
-  });
-  EXPECT_EQ(shown, expected);
+  EXPECT_TRUE(client_tables.problems().empty()) << client_tables.problems().front();
+  EXPECT_EQ(shown, client_tables.MessageNames());
 
   const std::string document = ReadFile(kLayouts);
   ASSERT_FALSE(document.empty()) << kLayouts << " cannot be read";
@@ -114,6 +139,18 @@ TEST(ProtocolDoc, ShowsTheBytesThatTheCodecsWrite) {
   }
   EXPECT_TRUE(fresh == document)
       << kLayouts << " differs from the codecs: run this test with LOCKSTEP_WRITE_DOCS=1";
+}
+
+TEST(ProtocolDoc, TheClientSchemaHasTheCommandsOfTheBinaryPort) {
+  std::set<int> documented;
+  for (const SampleMessage& sample : SampleCommands()) {
+    documented.insert(ReadMessageHeader(sample.bytes).template_id);
+  }
+  for (const CommandRow& row : command_table::kRows) {
+    EXPECT_EQ(documented.contains(row.shape.template_id),
+              row.on_binary_port != OnBinaryPort::kNoMessage)
+        << row.shape.template_id;
+  }
 }
 
 TEST(ProtocolDoc, LogonExampleMatchesTheSampleMac) {

@@ -14,6 +14,7 @@
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/DelistContract.h"
 #include "lockstep_sbe/Deposit.h"
+#include "lockstep_sbe/InternalTransfer.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "lockstep_sbe/PostPrice.h"
@@ -25,6 +26,7 @@
 #include "lockstep_sbe/SetFeeTier.h"
 #include "lockstep_sbe/SetSymbolRules.h"
 #include "lockstep_sbe/SetSymbolStatus.h"
+#include "lockstep_sbe/TransferOut.h"
 #include "lockstep_sbe/Withdraw.h"
 #include "protocol/contracts.h"
 #include "testing/protocol_doc/make_sample.h"
@@ -192,6 +194,14 @@ std::vector<SampleMessage> SampleCommands() {
     FillCommandHeader(m.header());
     m.targetAccount(7).amount(100'000'000).source(1).number(12);
     m.asset(1).reserved(0);
+  }));
+  samples.push_back(Make<sbe::TransferOut>("TransferOut", [](sbe::TransferOut& m) {
+    FillCommandHeader(m.header());
+    m.amount(100'000'000).asset(2).putTarget(std::string_view("B"));
+  }));
+  samples.push_back(Make<sbe::InternalTransfer>("InternalTransfer", [](sbe::InternalTransfer& m) {
+    FillCommandHeader(m.header());
+    m.targetAccount(8).amount(100'000'000).asset(2);
   }));
   samples.push_back(Make<sbe::Query>("Query", [](sbe::Query& m) {
     FillCommandHeader(m.header());

@@ -3,7 +3,6 @@
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AssetDefinition.h"
-#include "lockstep_sbe/AuctionReport.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BookUpdate.h"
@@ -15,14 +14,17 @@
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarginCall.h"
-#include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PricePosted.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
+#include "lockstep_sbe/TransferPair.h"
+#include "lockstep_sbe/TransferReport.h"
+#include "lockstep_sbe/TransferRow.h"
 #include "protocol/contracts.h"
 #include "testing/protocol_doc/make_sample.h"
 #include "testing/protocol_doc/sample_messages.h"
@@ -86,11 +88,6 @@ std::vector<SampleMessage> SampleEvents() {
     m.oldQuantity(0).side(sbe::Side::BUY).action(sbe::BookAction::ADD).reserved16(0);
     m.reserved32(0);
   }));
-  samples.push_back(Make<sbe::AuctionReport>("AuctionReport", [](sbe::AuctionReport& m) {
-    FillEventHeader(m.header());
-    m.price(4'350'025).quantity(50'000).surplus(-20'000).earliestEndNs(1'700'000'030'000'000'000);
-    m.state(sbe::AuctionState::COLLECTING).reserved8(0).reserved16(0).reserved32(0);
-  }));
   samples.push_back(Make<sbe::BalanceUpdate>("BalanceUpdate", [](sbe::BalanceUpdate& m) {
     FillEventHeader(m.header());
     FillReplyHeader(m.reply());
@@ -150,13 +147,6 @@ std::vector<SampleMessage> SampleEvents() {
         m.putTiers(reinterpret_cast<const char*>(tiers.data()));
         m.putFeeds(reinterpret_cast<const char*>(feeds.data()));
       }));
-  samples.push_back(Make<sbe::MarkPrice>("MarkPrice", [](sbe::MarkPrice& m) {
-    FillEventHeader(m.header());
-    m.mark(6'000'050'000'000).index(6'000'060'000'000).fundingRate(10'000).nextFundingRate(9'500);
-    m.nextFundingNs(1'700'006'400'000'000'000).premium(2'500).openInterest(81'250);
-    m.fundEquity(100'000'000'000'000).fundQuantity(0);
-    m.isStale(0).isFunded(0).hasPremium(1).isBehind(0).reserved32(0);
-  }));
   samples.push_back(Make<sbe::PricePosted>("PricePosted", [](sbe::PricePosted& m) {
     FillEventHeader(m.header());
     FillReplyHeader(m.reply());
@@ -209,6 +199,31 @@ std::vector<SampleMessage> SampleEvents() {
     FillEventHeader(m.header());
     FillReplyHeader(m.reply());
     m.free(200'000'000).locked(0).asset(1).reserved(0);
+  }));
+  samples.push_back(Make<sbe::PaymentReport>("PaymentReport", [](sbe::PaymentReport& m) {
+    FillEventHeader(m.header());
+    FillReplyHeader(m.reply());
+    m.paymentId(3).amount(100'000'000).counterparty(8).owner(7).asset(2);
+    m.kind(sbe::PaymentKind::INTERNAL).state(sbe::PaymentState::CONFIRMED);
+    m.putAddress("", 0).putTag("", 0).putClientId("", 0).putExternalId("", 0);
+  }));
+  samples.push_back(Make<sbe::TransferReport>("TransferReport", [](sbe::TransferReport& m) {
+    FillEventHeader(m.header());
+    FillReplyHeader(m.reply());
+    m.number(5).amount(100'000'000).sentPosition(4'096).asset(2).state(sbe::TransferState::SENT);
+    m.putCluster(std::string_view("B"));
+  }));
+  samples.push_back(Make<sbe::TransferPair>("TransferPair", [](sbe::TransferPair& m) {
+    FillEventHeader(m.header());
+    FillReplyHeader(m.reply());
+    m.lastSent(5).settledSent(4).openCount(1).putCluster(std::string_view("B"));
+  }));
+  samples.push_back(Make<sbe::TransferRow>("TransferRow", [](sbe::TransferRow& m) {
+    FillEventHeader(m.header());
+    FillReplyHeader(m.reply());
+    m.number(5).amount(100'000'000).sentPosition(4'096).asset(2).assetScale(8);
+    m.accountStatus(sbe::AccountStatus::ACTIVE).state(sbe::TransferState::SENT);
+    m.putAssetName(std::string_view("USDT")).putCluster(std::string_view("B"));
   }));
   samples.push_back(Make<sbe::QueryEnd>("QueryEnd", [](sbe::QueryEnd& m) {
     FillEventHeader(m.header());

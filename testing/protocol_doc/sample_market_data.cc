@@ -1,6 +1,8 @@
 #include "lockstep_sbe/BookSnapshot.h"
 #include "lockstep_sbe/DepthUpdate.h"
 #include "lockstep_sbe/FeedPacket.h"
+#include "lockstep_sbe/MarkPriceUpdate.h"
+#include "lockstep_sbe/StatusUpdate.h"
 #include "testing/protocol_doc/make_sample.h"
 #include "testing/protocol_doc/sample_messages.h"
 
@@ -25,6 +27,19 @@ std::vector<SampleMessage> SampleMarketData() {
   }));
   samples.push_back(Make<sbe::FeedPacket>("FeedPacket", [](sbe::FeedPacket& m) {
     m.feedId(1'700'000'000'000'000'000).packetNumber(512).member(1).messageCount(2).reserved16(0);
+  }));
+  samples.push_back(Make<sbe::StatusUpdate>("StatusUpdate", [](sbe::StatusUpdate& m) {
+    FillEventHeader(m.header());
+    m.header().account(0).symbolSequence(0).flags(0);
+    m.lastSequence(900).auctionPrice(4'350'025).auctionQuantity(150'000).auctionSurplus(20'000);
+    m.auctionEndNs(1'700'000'060'000'000'000).status(sbe::TradingStatus::AUCTION);
+    m.auctionState(sbe::AuctionState::COLLECTING).role(sbe::SymbolRole::OPEN).putCluster("", 0);
+  }));
+  samples.push_back(Make<sbe::MarkPriceUpdate>("MarkPriceUpdate", [](sbe::MarkPriceUpdate& m) {
+    FillEventHeader(m.header());
+    m.header().account(0).symbolSequence(0).flags(0);
+    m.markPrice(4'350'000'000'000).indexPrice(4'350'000'000'000).fundingRate(10'000);
+    m.nextFundingRate(12'000).nextFundingNs(1'700'006'400'000'000'000);
   }));
   return samples;
 }

@@ -17,5 +17,7 @@ std::vector<SampleMessage> SampleCommands();         // also Query
 std::vector<SampleMessage> SampleEvents();           // also query responses
 std::vector<SampleMessage> SampleSessionMessages();  // also subscriptions
 std::vector<SampleMessage> SampleMarketData();
+// The others have version 1. These are the commands whose layout differs in version 2.
+std::vector<SampleMessage> SampleVersionTwoCommands();
 
 }  // namespace lockstep

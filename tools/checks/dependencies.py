@@ -76,7 +76,7 @@ LIBRARIES = {
 LAYERS = {
     "base": ". os logger threads",
     "net": "tls . client",
-    "protocol": ". text|timeline",
+    "protocol": ". text|timeline|wire",
     "engine": "config memory book accounts|custody|losses|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation "
               "perpetual guards commands deposits listings terms migration timeline snapshot .",
     "sequencer": ". skip",
@@ -97,7 +97,7 @@ LAYERS = {
     "apps": "common . admin|inspect|top setup|store cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
-ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep": "client"}
+ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep_sbe_v2": "protocol/wire", "lockstep": "client"}
 TEST_FILES = ("_test.cc", "_for_test.h")
 
 # The library and the layer of each folder.

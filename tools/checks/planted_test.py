@@ -161,6 +161,17 @@ class Sources(Gate):
                 self.write("deploy/alerts.yml", good.replace(there, planted))
                 self.fires(expected, check, self.root)
 
+    def test_client_schema(self):
+        check = self.check("client_schema.py")
+        shutil.copytree(os.path.join(ROOT, "schema"), os.path.join(self.root, "schema"))
+        self.passes(check, self.root)
+        with open(os.path.join(ROOT, "schema/lockstep.xml"), encoding="utf-8") as file:
+            good = file.read()
+        for there, planted, expected in (('name="Trade"', 'name="Deal"', "Deal has no sender"), ('name="takerSide"', 'name="side"', "is stale")):
+            with self.subTest(planted=planted):
+                self.write("schema/lockstep.xml", good.replace(there, planted))
+                self.fires(expected, check, self.root)
+
     def test_reference(self):
         check = self.check("reference.py")
         table, settings, source = "src/node/config/exchange_config.cc", "deploy/exchange.toml", "src/a.cc"

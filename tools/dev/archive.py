@@ -83,7 +83,7 @@ class Archive:
         run(self.tree / "lockstep", "cluster", "class-archive")
 
     def add_documents(self) -> None:
-        for name in run("git", "-C", SOURCE, "ls-files", "-z", ":(glob)*.md", "docs", "deploy", "examples").rstrip("\0").split("\0"):
+        for name in run("git", "-C", SOURCE, "ls-files", "-z", ":(glob)*.md", "docs", "deploy", "examples", "schema").rstrip("\0").split("\0"):
             (self.tree / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(SOURCE / name, self.tree / name)
         shipped = {(self.toolchain / "lib" / path.name).resolve() for path in (self.tree / "lib").iterdir()}

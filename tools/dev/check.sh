@@ -26,7 +26,7 @@ check_python() {
 
 check_structure() {
   local gate
-  for gate in dependencies folders sizes standard_headers one_definition pages portable plain_english alerts reference purity_source; do
+  for gate in dependencies folders sizes standard_headers one_definition pages portable plain_english alerts reference client_schema purity_source; do
     stage "${gate//_/-}" "tools/checks/$gate.py"
   done
 }

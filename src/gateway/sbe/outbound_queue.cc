@@ -4,23 +4,23 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "protocol/wire/to_client.h"
 
 namespace lockstep {
 
-void OutboundQueue::Append(std::span<const std::byte> bytes) {
-  if (bytes.empty()) {
-    return;
-  }
-  const bool joins = !segments_.empty() && segments_.back().shared == nullptr &&
-                     segments_.back().own.size() + bytes.size() <= kSegmentBytes;
+void OutboundQueue::Append(std::span<const std::byte> frame) {
+  const bool joins =
+      !segments_.empty() && segments_.back().shared == nullptr &&
+      segments_.back().own.size() + frame.size() + kMaxFrameGrowthBytes <= kSegmentBytes;
   if (!joins) {
     segments_.push_back({std::move(spare_), nullptr, 0});
     segments_.back().own.clear();
     spare_ = {};
   }
   std::vector<std::byte>& own = segments_.back().own;
-  own.insert(own.end(), bytes.begin(), bytes.end());
-  size_ += bytes.size();
+  const std::size_t before = own.size();
+  AppendForClient(version_, frame, own);
+  size_ += own.size() - before;
 }
 
 void OutboundQueue::AppendShared(std::shared_ptr<const std::vector<std::byte>> buffer) {

@@ -15,11 +15,17 @@
 #include <span>
 #include <vector>
 
+#include "protocol/wire/wire_version.h"
+
 namespace lockstep {
 
 class OutboundQueue {
  public:
-  void Append(std::span<const std::byte> bytes);
+  void set_version(WireVersion version) { version_ = version; }
+
+  // Queues one frame, which has the log's form, in the client's version.
+  void Append(std::span<const std::byte> frame);
+  // Queues frames that clients of every version can read.
   void AppendShared(std::shared_ptr<const std::vector<std::byte>> buffer);
 
   // Points `vectors` at the oldest bytes and returns how many were filled. Valid until the next
@@ -49,6 +55,7 @@ class OutboundQueue {
   std::deque<Segment> segments_;
   std::vector<std::byte> spare_;
   std::size_t size_ = 0;
+  WireVersion version_ = WireVersion::kOne;
 };
 
 }  // namespace lockstep

@@ -6,6 +6,9 @@
 #include <array>
 #include <random>
 
+#include "protocol/entry.h"
+#include "protocol/frame.h"
+
 namespace lockstep {
 namespace {
 
@@ -28,7 +31,7 @@ TEST(OutboundQueue, KeepsPrivateAndSharedBytesInOrderUnderPartialWrites) {
   Bytes expected;
   std::uint8_t next = 0;
   for (int step = 0; step < 2'000; ++step) {
-    Bytes piece(random() % 300);
+    Bytes piece(kFrameHeaderBytes + kMessageHeaderBytes + random() % 300);
     std::ranges::generate(piece, [&] { return static_cast<std::byte>(next++); });
     expected.insert(expected.end(), piece.begin(), piece.end());
     if (random() % 3 == 0) {

@@ -7,6 +7,8 @@
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/SessionError.h"
 #include "protocol/entry.h"
+#include "protocol/wire/from_client.h"
+#include "protocol/wire/wire_version.h"
 
 namespace lockstep {
 
@@ -16,12 +18,39 @@ SessionInput::SessionInput(Session& session, SessionServices& services)
       pacer_(services.shares == nullptr ? nullptr : &services.shares->unfunded()) {}
 
 bool SessionInput::OnMessage(std::span<std::byte> message) {
+  return WireVersionOf(message) == WireVersion::kOne ? PassOrHold(message) : OnVersionTwo(message);
+}
+
+bool SessionInput::OnVersionTwo(std::span<std::byte> message) {
+  if (session_.state() == Session::State::kAwaitingLogon &&
+      ReadMessageHeader(message).template_id == sbe::Logon::sbeTemplateId()) {
+    session_.outbound().set_version(WireVersion::kTwo);
+  }
+  const FromClient translated(message);
+  return PassOrHold(translated.message());
+}
+
+bool SessionInput::PassOrHold(std::span<std::byte> message) {
   const std::int64_t now_ns = services_.clock.MonotonicNs();
   if (!IsWaiting() && Admits(message, now_ns)) {
-    return session_.OnMessage(message, now_ns);
+    return Pass(message, now_ns);
   }
   waiting_.emplace_back(message.begin(), message.end());
   return true;
+}
+
+bool SessionInput::Pass(std::span<std::byte> message, std::int64_t now_ns) {
+  if (WireVersionOf(message) == WireVersion::kOne) {
+    return session_.OnMessage(message, now_ns);
+  }
+  const FromClient failed(message);
+  if (failed.is_truncated() || session_.state() != Session::State::kActive) {
+    session_.CloseMalformed(failed.error());
+  } else {
+    session_.last_received_ns_ = now_ns;
+    session_.RejectMessage(message, sbe::SessionError::MALFORMED, failed.error());
+  }
+  return session_.state() != Session::State::kClosing;
 }
 
 void SessionInput::OnKey() {
@@ -58,7 +87,7 @@ void SessionInput::Resume() {
     ContinueLogon();
   }
   while (IsWaiting() && !is_logon_waiting_ && Admits(waiting_.front(), now_ns)) {
-    session_.OnMessage(waiting_.front(), now_ns);
+    Pass(waiting_.front(), now_ns);
     waiting_.pop_front();
   }
 }

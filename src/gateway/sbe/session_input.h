@@ -1,5 +1,6 @@
 // Passes one session's messages on, as fast as its customer's share admits them. Before the Logon,
-// the session uses the common share of customers without funds.
+// the session uses the common share of customers without funds. Messages of version 2 are
+// translated first, so the rest of the gateway sees only the log's form.
 //
 // Bounds: holds the rest of one read, because the connection stops reading meanwhile.
 // Lifetime: a member of its Session.
@@ -43,6 +44,11 @@ class SessionInput {
   [[nodiscard]] CustomerShare* share() const { return pacer_.share(); }
 
  private:
+  // All three return false to stop reading messages.
+  bool OnVersionTwo(std::span<std::byte> message);
+  bool PassOrHold(std::span<std::byte> message);
+  // Rejects a message that still has version 2, because its translation has failed.
+  bool Pass(std::span<std::byte> message, std::int64_t now_ns);
   [[nodiscard]] bool Admits(std::span<const std::byte> message, std::int64_t now_ns);
 
   Session& session_;
