@@ -33,6 +33,7 @@
 #include "protocol/frame.h"
 #include "protocol/sessions.h"
 #include "protocol/shape.h"
+#include "protocol/wire/wire_version.h"
 #include "testing/support/one_key.h"
 
 namespace lockstep {
@@ -177,6 +178,7 @@ class SessionFixture final : public SessionTransport {
     std::memcpy(logon.mac(), mac.data(), mac.size());
     logon.putApiKey(kApiKey);
     buffer.resize(kMessageHeaderBytes + logon.encodedLength());
+    SetWireVersion(buffer, option(3) == 2 ? WireVersion::kTwo : WireVersion::kOne);
     FeedFramed(buffer);
   }
 
@@ -195,6 +197,7 @@ class SessionFixture final : public SessionTransport {
           LOCKSTEP_ASSERT(acknowledged_ || session_->state() != Session::State::kAwaitingLogon);
           LOCKSTEP_ASSERT(CheckShape(message, kCommandShapes) == ShapeError::kNone);
           LOCKSTEP_ASSERT(ReadMessageHeader(message).template_id != sbe::Tick::sbeTemplateId());
+          LOCKSTEP_ASSERT(WireVersionOf(message) == WireVersion::kOne);
           CheckStamped(message);
           WriteReport(99);
           EndBatch();

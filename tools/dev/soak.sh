@@ -45,6 +45,8 @@ soak_custody() {
 
 soak_markets() { LOCKSTEP_ALL_MARKETS=1 counted_stage markets ./dev test test_scales; }
 
+soak_decoders() { LOCKSTEP_ALL_DECODERS=1 counted_stage decoders ./dev test test_stock_decoders; }
+
 soak_import() {
   compile release lockstep lockstep_class_archive
   provide_test_python
@@ -133,4 +135,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody markets import fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody markets decoders import fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
