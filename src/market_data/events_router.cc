@@ -200,7 +200,9 @@ bool EventsRouter::Handle(const Request& request) {
 
 bool EventsRouter::HandleSubscribe(const Request& request) {
   SymbolFeed* feed = Find(request.symbol);
-  if (feed == nullptr) {
+  // The orders that a migration copies are not published, so an earlier snapshot would lack them.
+  if (feed == nullptr ||
+      (request.kind == FeedKind::kOrders && states_.IsArriving(request.symbol))) {
     FrameBuffer frames;
     AppendUnknownSymbol(frames, request.request_id);
     request.sink->Deliver({&request.subscriber, 1},
@@ -213,8 +215,11 @@ bool EventsRouter::HandleSubscribe(const Request& request) {
     own.push_back(subscription);
     subscription_count_.fetch_add(1, std::memory_order_relaxed);
   }
-  return feed->Subscribe(request.subscriber, *request.sink, request.kind, request.request_id,
-                         StampOf(request.symbol));
+  FeedStamp stamp = StampOf(request.symbol);
+  stamp.position = std::max(stamp.position, image_stamp_.position);
+  stamp.timestamp_ns = std::max(stamp.timestamp_ns, image_stamp_.timestamp_ns);
+  return feed->Subscribe(request.subscriber, *request.sink, request.kind, request.request_id, stamp,
+                         states_.StateOf(request.symbol));
 }
 
 void EventsRouter::HandleUnsubscribe(const Request& request) {
@@ -273,10 +278,10 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
     }
     case sbe::AuctionReport::sbeTemplateId():
       Known(SymbolOf(message)).ApplyAuction(message);
+      states_.ApplyAuction(message);
       break;
     case sbe::MarkPrice::sbeTemplateId():
-      contracts_.Take(SymbolOf(message), MarkOf(message));
-      Known(SymbolOf(message)).ApplyContractEvent(message);
+      OnMarkPrice(message);
       break;
     case sbe::ExecutionReport::sbeTemplateId():
       if (has_contracts_ && AttributesOf(message, 2).is_forced != 0) {
@@ -290,6 +295,7 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
       break;
     case sbe::ContractDefinition::sbeTemplateId():
       has_contracts_ = true;
+      states_.ApplyContract(message);
       if (observer_ != nullptr) {
         observer_->OnDefinition(message);
       }
@@ -335,12 +341,18 @@ void EventsRouter::OnDefinition(std::span<const std::byte> message) {
   if (feed == nullptr) {
     feed = feeds_.emplace(symbol.value(), std::make_unique<SymbolFeed>(symbol)).first->second.get();
     symbol_count_.store(feeds_.size(), std::memory_order_relaxed);
+    states_.ApplyDefinition(message);
     if (observer_ != nullptr) {
       feed->SetObserver(observer_->OnSymbol(symbol, feed->book()));
     }
   }
   const std::uint64_t symbol_sequence = definition.header().symbolSequence();
-  if (!image && symbol_sequence != feed->book().symbol_sequence()) {
+  if (image) {
+    states_.ApplyDefinition(message);
+    image_stamp_.position = definition.header().position();
+    image_stamp_.timestamp_ns = definition.header().timestampNs();
+  } else if (symbol_sequence != feed->book().symbol_sequence()) {
+    states_.ApplyDefinition(message);
     MarkUnpublished(symbol, *feed);
     if (packet_feed_ != nullptr) {
       packet_feed_->AddDefinition(message);
@@ -365,6 +377,7 @@ void EventsRouter::OnImage(std::uint16_t template_id) {
 }
 
 void EventsRouter::OnMigrationReport(std::span<const std::byte> message) {
+  states_.ApplyMigration(message);
   auto report = Decode<sbe::MoveReport>(message);
   SymbolFeed* const feed = Find(SymbolId(report.symbol()));
   if (feed != nullptr && report.role() == sbe::SymbolRole::FROZEN) {
@@ -372,10 +385,32 @@ void EventsRouter::OnMigrationReport(std::span<const std::byte> message) {
   }
 }
 
+void EventsRouter::OnMarkPrice(std::span<const std::byte> message) {
+  contracts_.Take(SymbolOf(message), MarkOf(message));
+  SymbolFeed& feed = Known(SymbolOf(message));
+  feed.ApplyContractEvent(message);
+  const FrameBuffer& frame = feed.PublishMarkPrice(message);
+  if (packet_feed_ != nullptr) {
+    packet_feed_->AddFrame(frame);
+  }
+}
+
+void EventsRouter::PublishStates() {
+  for (const auto& [symbol, state] : states_.EndEntry()) {
+    const FrameBuffer frame = Known(symbol).PublishState(StampOf(symbol), state);
+    if (packet_feed_ != nullptr) {
+      packet_feed_->AddFrame(frame);
+    }
+  }
+}
+
 void EventsRouter::OnBatchEnd(std::span<const std::byte> message) {
   auto end = Decode<sbe::BatchEnd>(message);
   timestamp_ns_.store(end.timestampNs(), std::memory_order_relaxed);
   position_.store(end.position(), std::memory_order_relaxed);
+  if (states_.HasEvents()) {
+    PublishStates();
+  }
   if (packet_feed_ != nullptr) {
     packet_feed_->EndEntry(end.replaying() != 0);
   }

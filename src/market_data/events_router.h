@@ -1,6 +1,6 @@
 // The market data thread. It reads the event ring, builds each symbol's book from those events
-// alone, and sends the three streams (trades, depth, orders) to their subscribers after each
-// complete log entry.
+// alone, and sends its streams (trades, depth, orders, status, mark price) to their subscribers
+// after each complete log entry.
 //
 // - Each entry that advances a symbol's sequence produces one DepthUpdate. Updates are contiguous:
 //   firstUpdateId is the previous lastUpdateId + 1. A DepthUpdate has no levels if only the
@@ -35,6 +35,7 @@
 #include "market_data/feed.h"
 #include "market_data/market_observer.h"
 #include "market_data/packet_feed.h"
+#include "market_data/state/state_fold.h"
 #include "market_data/symbol_feed.h"
 
 namespace lockstep {
@@ -117,6 +118,8 @@ class EventsRouter final : public MarketDataFeed {
   void OnDefinition(std::span<const std::byte> message);
   void OnMigrationReport(std::span<const std::byte> message);
   void OnBatchEnd(std::span<const std::byte> message);
+  void OnMarkPrice(std::span<const std::byte> message);
+  void PublishStates();
   void OnImage(std::uint16_t template_id);
   [[nodiscard]] SymbolFeed* Find(SymbolId symbol) const;
   SymbolFeed& Known(SymbolId symbol);
@@ -143,6 +146,8 @@ class EventsRouter final : public MarketDataFeed {
   std::unordered_map<std::uint64_t, std::vector<Subscription>> subscriptions_;
   bool image_has_books_ = false;  // the current image has already defined its symbols
 
+  StateFold states_;
+  FeedStamp image_stamp_;  // no BatchEnd follows an image
   EventCounts counts_;
   ContractGauges contracts_;
   bool has_contracts_ = false;

@@ -21,7 +21,13 @@ namespace lockstep {
 using SubscriberId = StrongId<struct SubscriberIdTag, std::uint64_t>;
 
 // The values of the schema's MarketDataKind, so that this header needs no generated code.
-enum class FeedKind : std::uint8_t { kTrades = 1, kDepth = 2, kOrders = 3 };
+enum class FeedKind : std::uint8_t {
+  kTrades = 1,
+  kDepth = 2,
+  kOrders = 3,
+  kStatus = 4,
+  kMarkPrice = 5
+};
 
 // Receives encoded messages. Must outlive the feed's last Deliver: join the feed's thread before
 // destroying the sink.
@@ -46,9 +52,11 @@ class MarketDataFeed {
  public:
   virtual ~MarketDataFeed() = default;
 
-  // Responds with a SubscribeAck carrying `request_id`, then the snapshot (kDepth, kOrders), then
+  // Responds with a SubscribeAck carrying `request_id`, then the snapshot (but for kTrades), then
   // gapless updates. An unknown symbol gets SessionReject UNKNOWN_SYMBOL (closing 0, templateId of
   // Subscribe). Subscribing twice resends the ack and the snapshot, but leaves one subscription.
+  // The same reject answers kOrders for a symbol that a migration is still copying.
+  // For kStatus and kMarkPrice, the ack and the snapshot share one buffer.
   // `sink` must outlive the feed thread.
   virtual void Subscribe(SubscriberId subscriber, MarketDataSink& sink, SymbolId symbol,
                          FeedKind kind, RequestId request_id) = 0;

@@ -7,7 +7,10 @@
 #include "base/limits.h"
 #include "lockstep_sbe/BookSnapshot.h"
 #include "lockstep_sbe/DepthUpdate.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/MarkPriceUpdate.h"
 #include "lockstep_sbe/SessionReject.h"
+#include "lockstep_sbe/StatusUpdate.h"
 #include "lockstep_sbe/Subscribe.h"
 #include "lockstep_sbe/SubscribeAck.h"
 #include "protocol/entry.h"
@@ -162,6 +165,49 @@ void AppendBookSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64
     });
   }
   AppendOrders(buffer, stamp, symbol_sequence, false, rows);
+}
+
+// The header's symbolSequence stays 0, so a UDP receiver that knows only books skips the message.
+void AppendStatusUpdate(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64_t symbol_sequence,
+                        const TradingState& state) {
+  const std::size_t bytes =
+      kMessageHeaderBytes + sbe::StatusUpdate::sbeBlockLength() + 1 + state.cluster.size();
+  AppendMessage<sbe::StatusUpdate>(buffer, bytes, [&](sbe::StatusUpdate& update) {
+    update.header()
+        .position(stamp.position)
+        .timestampNs(stamp.timestamp_ns)
+        .symbol(stamp.symbol.value());
+    update.lastSequence(symbol_sequence)
+        .migration(state.migration)
+        .delistNs(state.delist_ns)
+        .auctionPrice(state.auction.price_ticks)
+        .auctionQuantity(state.auction.quantity_lots)
+        .auctionSurplus(state.auction.surplus_lots)
+        .auctionEndNs(state.auction.earliest_end_ns)
+        .status(state.status)
+        .auctionState(state.auction.state)
+        .role(state.role)
+        .putCluster(state.cluster);
+  });
+}
+
+void AppendMarkPriceUpdate(FrameBuffer& buffer, std::span<const std::byte> mark_price) {
+  auto event = Decode<sbe::MarkPrice>(mark_price);
+  const sbe::EventHeader& header = event.header();
+  const std::size_t bytes = kMessageHeaderBytes + sbe::MarkPriceUpdate::sbeBlockLength();
+  AppendMessage<sbe::MarkPriceUpdate>(buffer, bytes, [&](sbe::MarkPriceUpdate& update) {
+    update.header()
+        .position(header.position())
+        .timestampNs(header.timestampNs())
+        .symbol(header.symbol());
+    update.markPrice(event.mark())
+        .indexPrice(event.index())
+        .fundingRate(event.fundingRate())
+        .nextFundingRate(event.nextFundingRate())
+        .nextFundingNs(event.nextFundingNs())
+        .isStale(event.isStale())
+        .isFunded(event.isFunded());
+  });
 }
 
 void AppendSubscribeAck(FrameBuffer& buffer, RequestId request_id, SymbolId symbol, FeedKind kind,

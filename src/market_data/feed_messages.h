@@ -15,6 +15,7 @@
 #include "market_data/depth_fold.h"
 #include "market_data/feed.h"
 #include "market_data/order_book_fold.h"
+#include "market_data/state/state_fold.h"
 
 namespace lockstep {
 
@@ -44,6 +45,12 @@ void AppendDepthSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint6
 // Appends the whole book by order: bids, then asks. An empty book yields one message.
 void AppendBookSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64_t symbol_sequence,
                         const OrderBookFold& orders);
+
+void AppendStatusUpdate(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64_t symbol_sequence,
+                        const TradingState& state);
+
+// Appends the public part of a MarkPrice event, which also describes the insurance fund.
+void AppendMarkPriceUpdate(FrameBuffer& buffer, std::span<const std::byte> mark_price);
 
 void AppendSubscribeAck(FrameBuffer& buffer, RequestId request_id, SymbolId symbol, FeedKind kind,
                         bool unsubscribe, std::uint64_t symbol_sequence);

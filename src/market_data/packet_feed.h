@@ -1,4 +1,4 @@
-// Packs the order-by-order changes of all symbols into the numbered packets of the UDP feed.
+// Packs the book changes, states and mark prices of all symbols into the numbered packets of the UDP feed.
 // docs/udp-feed.md describes what a receiver sees.
 //
 // Shape: a packet is a FeedPacket and the messages that it counts, each with its framing header.
@@ -40,6 +40,10 @@ class PacketFeed {
   void AddEvent(std::span<const std::byte> message);
   // Adds a SymbolDefinition, without the account and the request that caused it.
   void AddDefinition(std::span<const std::byte> message);
+  // Adds a StatusUpdate or a MarkPriceUpdate, which already has its framing header.
+  void AddFrame(std::span<const std::byte> frame) {
+    entry_.insert(entry_.end(), frame.begin(), frame.end());
+  }
   // Sends the packets that the entry has filled. The messages of a replayed entry are dropped.
   void EndEntry(bool is_replayed);
   // Sends the rest, or a heartbeat if one is due. Call this at the end of each duty cycle.

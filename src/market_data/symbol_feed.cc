@@ -18,6 +18,13 @@ void DeliverTo(SubscriberId subscriber, MarketDataSink& sink,
   sink.Deliver(only, std::move(frames));
 }
 
+void PublishCopy(const Topic& topic, const FrameBuffer& frames) {
+  if (!topic.empty()) {
+    FrameBuffer copy = frames;
+    topic.Publish(copy);
+  }
+}
+
 }  // namespace
 
 void SymbolFeed::ApplyBookUpdate(std::span<const std::byte> message) {
@@ -99,6 +106,20 @@ void SymbolFeed::Publish(const FeedStamp& stamp) {
   ForgetSnapshots();
 }
 
+const FrameBuffer& SymbolFeed::PublishMarkPrice(std::span<const std::byte> message) {
+  last_mark_price_.clear();
+  AppendMarkPriceUpdate(last_mark_price_, message);
+  PublishCopy(mark_prices_, last_mark_price_);
+  return last_mark_price_;
+}
+
+FrameBuffer SymbolFeed::PublishState(const FeedStamp& stamp, const TradingState& state) {
+  FrameBuffer frame;
+  AppendStatusUpdate(frame, stamp, book_.symbol_sequence(), state);
+  PublishCopy(status_, frame);
+  return frame;
+}
+
 void SymbolFeed::Discard() {
   if (observer_ != nullptr) {
     observer_->OnDiscard();
@@ -129,6 +150,10 @@ Topic& SymbolFeed::TopicOf(FeedKind kind) {
       return depth_;
     case FeedKind::kOrders:
       return orders_;
+    case FeedKind::kStatus:
+      return status_;
+    case FeedKind::kMarkPrice:
+      return mark_prices_;
   }
   LOCKSTEP_ASSERT(false && "the gateway passes only known kinds");
   return trades_;
@@ -151,13 +176,19 @@ bool SymbolFeed::MakeSnapshot(FeedKind kind, const FeedStamp& stamp, Snapshot& s
 }
 
 bool SymbolFeed::Subscribe(SubscriberId subscriber, MarketDataSink& sink, FeedKind kind,
-                           RequestId request_id, const FeedStamp& stamp) {
+                           RequestId request_id, const FeedStamp& stamp,
+                           const TradingState& state) {
   LOCKSTEP_ASSERT(!HasUnpublished());
   TopicOf(kind).Add(subscriber, sink);
   FrameBuffer ack;
   AppendSubscribeAck(ack, request_id, symbol_, kind, false, book_.symbol_sequence());
+  if (kind == FeedKind::kStatus) {
+    AppendStatusUpdate(ack, stamp, book_.symbol_sequence(), state);
+  } else if (kind == FeedKind::kMarkPrice) {
+    ack.insert(ack.end(), last_mark_price_.begin(), last_mark_price_.end());
+  }
   DeliverTo(subscriber, sink, std::make_shared<const FrameBuffer>(std::move(ack)));
-  if (kind == FeedKind::kTrades) {
+  if (kind != FeedKind::kDepth && kind != FeedKind::kOrders) {
     return false;
   }
   Snapshot& snapshot = kind == FeedKind::kDepth ? depth_snapshot_ : orders_snapshot_;

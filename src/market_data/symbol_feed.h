@@ -1,4 +1,4 @@
-// The market data of one symbol: its book, the three streams built from it, and their subscribers.
+// The market data of one symbol: its book, its streams, and their subscribers.
 //
 // For each batch, call the Apply methods in event order, then Publish, or Discard if the batch must
 // not be published. Nothing is unpublished between batches, so a snapshot taken there joins the
@@ -15,6 +15,7 @@
 #include "market_data/feed.h"
 #include "market_data/feed_messages.h"
 #include "market_data/market_observer.h"
+#include "market_data/state/state_fold.h"
 #include "market_data/symbol_book.h"
 #include "market_data/topic.h"
 
@@ -37,6 +38,10 @@ class SymbolFeed {
   // See SymbolObserver::OnContractEvent.
   void ApplyContractEvent(std::span<const std::byte> message);
 
+  // These publish at once, and return the frame. `message`: a MarkPrice event.
+  const FrameBuffer& PublishMarkPrice(std::span<const std::byte> message);
+  FrameBuffer PublishState(const FeedStamp& stamp, const TradingState& state);
+
   // Whether changes were applied but neither published nor discarded. Images never count.
   [[nodiscard]] bool HasUnpublished() const {
     return book_.symbol_sequence() != published_sequence_;
@@ -49,10 +54,10 @@ class SymbolFeed {
   // Empties the book and sets the sequence to 0; subscriptions stay.
   void Clear();
 
-  // Responds with an ack and, for depth and orders, a snapshot. Call only between batches. Returns
+  // Responds with an ack and, except for trades, a snapshot. Call only between batches. Returns
   // whether it had to build a snapshot, which is slow for a large book.
   bool Subscribe(SubscriberId subscriber, MarketDataSink& sink, FeedKind kind, RequestId request_id,
-                 const FeedStamp& stamp);
+                 const FeedStamp& stamp, const TradingState& state);
   void Unsubscribe(SubscriberId subscriber, MarketDataSink& sink, FeedKind kind,
                    RequestId request_id);
   void Forget(SubscriberId subscriber, FeedKind kind) { TopicOf(kind).Remove(subscriber); }
@@ -81,6 +86,9 @@ class SymbolFeed {
   Topic trades_;
   Topic depth_;
   Topic orders_;
+  Topic status_;
+  Topic mark_prices_;
+  FrameBuffer last_mark_price_;
   FrameBuffer trade_frames_;  // frames of the current batch
   FrameBuffer order_frames_;
   std::vector<DepthFold::Change> changes_;

@@ -311,7 +311,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
     return;
   }
   if (kind < static_cast<std::uint8_t>(FeedKind::kTrades) ||
-      kind > static_cast<std::uint8_t>(FeedKind::kOrders)) {
+      kind > static_cast<std::uint8_t>(FeedKind::kMarkPrice)) {
     CloseMalformed("unknown MarketDataKind");
     return;
   }
@@ -636,6 +636,10 @@ void Session::EndMigratedSubscriptions() {
     const auto& [what, request_id] = subscription;
     const PartitionView::Found found = services_.partition->Find(what.first);
     if (found.place != PartitionView::Place::kElsewhere) {
+      if (found.place == PartitionView::Place::kHere &&
+          found.state->FindSymbol(what.first)->cluster != services_.partition->own()) {
+        map_epoch_ = 0;  // this node's log may be behind the map, so look again
+      }
       return false;
     }
     services_.market_data->Unsubscribe(SubscriberId(id_.value()), *services_.market_data_sink,
