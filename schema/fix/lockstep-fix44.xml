@@ -224,7 +224,11 @@
         <field name="MDEntryType" required="Y"/>
         <field name="MDEntryPx" required="N"/>
         <field name="MDEntrySize" required="N"/>
+        <field name="MDEntryDate" required="N"/>
+        <field name="MDEntryTime" required="N"/>
+        <field name="QuoteCondition" required="N"/>
         <field name="NumberOfOrders" required="N"/>
+        <field name="Text" required="N"/>
       </group>
     </message>
     <message name="MarketDataIncrementalRefresh" msgtype="X" msgcat="app">
@@ -238,12 +242,32 @@
         <field name="MDEntrySize" required="N"/>
         <field name="MDEntryDate" required="N"/>
         <field name="MDEntryTime" required="N"/>
+        <field name="QuoteCondition" required="N"/>
         <field name="NumberOfOrders" required="N"/>
+        <field name="Text" required="N"/>
       </group>
     </message>
     <message name="MarketDataRequestReject" msgtype="Y" msgcat="app">
       <field name="MDReqID" required="Y"/>
       <field name="MDReqRejReason" required="N"/>
+      <field name="Text" required="N"/>
+    </message>
+    <message name="SecurityStatusRequest" msgtype="e" msgcat="app">
+      <field name="SecurityStatusReqID" required="Y"/>
+      <field name="Symbol" required="N"/>
+      <field name="SubscriptionRequestType" required="Y"/>
+    </message>
+    <message name="SecurityStatus" msgtype="f" msgcat="app">
+      <field name="SecurityStatusReqID" required="N"/>
+      <field name="Symbol" required="N"/>
+      <field name="TradingSessionSubID" required="N"/>
+      <field name="UnsolicitedIndicator" required="N"/>
+      <field name="SecurityTradingStatus" required="N"/>
+      <field name="FinancialStatus" required="N"/>
+      <field name="BuyVolume" required="N"/>
+      <field name="SellVolume" required="N"/>
+      <field name="LastPx" required="N"/>
+      <field name="TransactTime" required="N"/>
       <field name="Text" required="N"/>
     </message>
     <message name="SecurityListRequest" msgtype="x" msgcat="app">
@@ -432,6 +456,7 @@
     <field number="271" name="MDEntrySize" type="QTY"/>
     <field number="272" name="MDEntryDate" type="UTCDATEONLY"/>
     <field number="273" name="MDEntryTime" type="UTCTIMEONLY"/>
+    <field number="276" name="QuoteCondition" type="MULTIPLEVALUESTRING"/>
     <field number="278" name="MDEntryID" type="STRING"/>
     <field number="279" name="MDUpdateAction" type="CHAR">
       <value enum="0" description="NEW"/>
@@ -442,8 +467,14 @@
       <value enum="0"/><value enum="1"/><value enum="2"/><value enum="3"/><value enum="4"/><value enum="5"/><value enum="6"/><value enum="7"/>
       <value enum="8"/><value enum="9"/><value enum="A"/><value enum="B"/><value enum="C"/>
     </field>
+    <field number="291" name="FinancialStatus" type="MULTIPLEVALUESTRING"/>
     <field number="320" name="SecurityReqID" type="STRING"/>
     <field number="322" name="SecurityResponseID" type="STRING"/>
+    <field number="324" name="SecurityStatusReqID" type="STRING"/>
+    <field number="325" name="UnsolicitedIndicator" type="BOOLEAN"/>
+    <field number="326" name="SecurityTradingStatus" type="INT"/>
+    <field number="330" name="BuyVolume" type="QTY"/>
+    <field number="331" name="SellVolume" type="QTY"/>
     <field number="346" name="NumberOfOrders" type="INT"/>
     <field number="369" name="LastMsgSeqNumProcessed" type="SEQNUM"/>
     <field number="371" name="RefTagID" type="INT"/>
@@ -493,6 +524,7 @@
       <value enum="7" description="ALL"/>
       <value enum="2"/><value enum="3"/><value enum="4"/><value enum="5"/><value enum="6"/><value enum="8"/>
     </field>
+    <field number="625" name="TradingSessionSubID" type="STRING"/>
     <field number="636" name="WorkingIndicator" type="BOOLEAN"/>
     <field number="790" name="OrdStatusReqID" type="STRING"/>
     <field number="851" name="LastLiquidityInd" type="INT">

@@ -9,7 +9,7 @@ import pytest
 ROOT = Path(__file__).resolve().parents[2]
 FIX44 = Path(os.environ.get("LOCKSTEP_SHARED_DIR", ROOT.parent / "shared")) / "data/fix/FIX44.xml"
 FIRST_CUSTOM_TAG = 5000
-REQUESTS = {"D", "F", "G", "H", "AF", "q", "V", "x"}
+REQUESTS = {"D", "F", "G", "H", "AF", "q", "V", "e", "x"}
 
 pytestmark = pytest.mark.skipif(not FIX44.exists(), reason=f"{FIX44} does not exist")
 

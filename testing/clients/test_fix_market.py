@@ -261,7 +261,14 @@ def test_a_subscription_ends_when_its_symbol_migrates():
             place(rest, "BUY", price)
             book.catch_up(rest)
             assert sorted(book.sides["0"]) == list(range(59000, price + 1))
-            clusters.admin("symbol", "move", "BTCUSDT", "--to", target)
+            with FixClient(clusters.fix_market_address((source, 0)), clusters.keys["maker"], target=source) as watcher:
+                watcher.logon()
+                watcher.send("e", {324: "status", 55: "BTCUSDT", 263: 1})
+                watcher.expect("f", {326: 17})
+                clusters.admin("symbol", "move", "BTCUSDT", "--to", target)
+                while (status := watcher.expect("f"))[326] != "19":
+                    status.check("f", {326: 2, 625: "MIGRATING", 58: f"cluster={target}"})
+                assert f"cluster {target}" in status[58]
             assert f"cluster {target}" in client.expect("Y", {262: "book", 281: 0})[58]
             client.send("V", request())
             client.expect("Y", {281: 0})

@@ -19,6 +19,8 @@ namespace lockstep::fix {
 inline constexpr char kBidEntry = '0';
 inline constexpr char kOfferEntry = '1';
 inline constexpr char kTradeEntry = '2';
+inline constexpr char kIndexEntry = '3';
+inline constexpr char kMarkEntry = '6';  // the standard's settlement price
 
 enum class UpdateAction : char { kNew = '0', kChange = '1', kDelete = '2' };
 

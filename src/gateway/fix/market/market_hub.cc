@@ -48,14 +48,25 @@ MarketHub::MarketHub(Services& services, SubscriberId id) : services_(services),
 
 MarketHub::~MarketHub() = default;
 
-const DepthReplica* MarketHub::FetchBook(SymbolId symbol) {
+bool MarketHub::Fetch(const Subscription& subscription) {
+  if (subscription.terms.IsState()) {
+    return states_.Fetch(subscription);
+  }
+  const SymbolId symbol = subscription.symbol->id;
   std::unique_ptr<Market>& market = markets_[symbol];
   if (market == nullptr) {
     market = std::make_unique<Market>();
     RequestFeed(symbol, *market);
   }
   market->used_ns = services_.monotonic_ns;
-  return market->book.IsWhole() && !market->was_refused ? &market->book : nullptr;
+  return market->book.IsWhole() && !market->was_refused;
+}
+
+void MarketHub::SendCurrent(Subscription& subscription) {
+  if (subscription.terms.IsState()) {
+    return states_.SendCurrent(subscription);
+  }
+  SendSnapshot(subscription, markets_.at(subscription.symbol->id)->book);
 }
 
 // Trades come first, so that the snapshot confirms both subscriptions.
@@ -68,6 +79,9 @@ void MarketHub::RequestFeed(SymbolId symbol, Market& market) {
 }
 
 void MarketHub::Subscribe(Subscription& subscription) {
+  if (subscription.terms.IsState()) {
+    return states_.Subscribe(subscription);
+  }
   Market& market = *markets_.at(subscription.symbol->id);
   auto view = std::ranges::find_if(
       market.views, [&](const auto& one) { return one->Serves(subscription.terms); });
@@ -78,6 +92,9 @@ void MarketHub::Subscribe(Subscription& subscription) {
 }
 
 void MarketHub::Unsubscribe(Subscription& subscription) {
+  if (subscription.terms.IsState()) {
+    return states_.Unsubscribe(subscription);
+  }
   Market& market = *markets_.at(subscription.symbol->id);
   const auto view = std::ranges::find_if(
       market.views, [&](const auto& one) { return one->Serves(subscription.terms); });
@@ -103,7 +120,7 @@ void MarketHub::OnTick() {
 }
 
 void MarketHub::DropUnusedMarkets() {
-  has_departed_symbol_ = false;
+  has_departed_symbol_ = states_.HasDepartedSymbol();
   std::erase_if(markets_, [this](const auto& entry) {
     const auto& [symbol, market] = entry;
     const bool is_here =
@@ -113,7 +130,7 @@ void MarketHub::DropUnusedMarkets() {
       has_departed_symbol_ = has_departed_symbol_ || !is_here;
       return false;
     }
-    // The feed does not publish a migration, so the copy would be stale if the symbol returned.
+    // The feed omits migrated orders, so the copy would be stale if the symbol returned.
     if (is_here && services_.monotonic_ns - market->used_ns < kKeepUnusedBookNs) {
       return false;
     }
@@ -141,10 +158,14 @@ void MarketHub::ReadDeliveries() {
     }
   }
   reading_.clear();
+  states_.Flush();
   PublishChanged(/*is_paced_due=*/false);
 }
 
 void MarketHub::OnFeedMessage(std::span<const std::byte> message) {
+  if (states_.OnFeedMessage(message)) {
+    return;
+  }
   switch (ReadMessageHeader(message).template_id) {
     case sbe::Trade::sbeTemplateId():
       return OnTrade(message);

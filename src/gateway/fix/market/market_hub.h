@@ -16,11 +16,8 @@
 
 #include "base/strong_id.h"
 #include "base/threads/mailbox.h"
+#include "gateway/fix/market/state_hub.h"
 #include "market_data/feed.h"
-
-namespace lockstep {
-class DepthReplica;
-}  // namespace lockstep
 
 namespace lockstep::fix {
 
@@ -33,9 +30,11 @@ class MarketHub final : public MarketDataSink {
   MarketHub(Services& services, SubscriberId id);
   ~MarketHub() override;
 
-  // Returns the symbol's book, or requests it from the feed and returns null: try again soon.
-  [[nodiscard]] const DepthReplica* FetchBook(SymbolId symbol);
-  // Sends the snapshot, and updates until Unsubscribe. Requires that FetchBook has just succeeded.
+  // Returns whether the hub has the subscription's data. If not, it asks the feed: try again soon.
+  [[nodiscard]] bool Fetch(const Subscription& subscription);
+  // Sends the snapshot. Requires that Fetch has just succeeded.
+  void SendCurrent(Subscription& subscription);
+  // Sends the snapshot, and updates until Unsubscribe. Requires that Fetch has just succeeded.
   void Subscribe(Subscription& subscription);
   void Unsubscribe(Subscription& subscription);
 
@@ -64,6 +63,7 @@ class MarketHub final : public MarketDataSink {
 
   Services& services_;
   const SubscriberId id_;
+  StateHub states_{services_, id_, *this};
   std::map<SymbolId, std::unique_ptr<Market>> markets_;
   std::vector<Market*> changed_;
   Mailbox<Frames> deliveries_;

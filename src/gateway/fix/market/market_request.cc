@@ -74,14 +74,26 @@ std::expected<ViewTerms, MarketRefusal> ReadBookTerms(const Message& message, Di
   return ViewTerms{dialect, kind, scope};
 }
 
+ViewTerms ReadPriceTerms(const Message& message, std::string_view types) {
+  const bool wants_snapshots =
+      WantsFullRefresh(message) || message.Char(tag::kSubscriptionRequestType) == kSnapshotOnly;
+  return {.kind = wants_snapshots ? ViewKind::kPriceSnapshots : ViewKind::kPriceUpdates,
+          .has_index = types.contains(kIndexEntry),
+          .has_mark = types.contains(kMarkEntry)};
+}
+
 std::expected<std::vector<ViewTerms>, MarketRefusal> ReadTerms(const Message& message,
                                                                Dialect dialect) {
   constexpr auto kBadType = MarketRejectReason::kEntryType;
   std::string types;
   for (const Fields entry : message.Group(tag::kNoMdEntryTypes)) {
     const char type = entry.Char(tag::kMdEntryType);
-    if (type != kBidEntry && type != kOfferEntry && type != kTradeEntry) {
-      return Refusal(kBadType, binance_code::kInvalidValue, "MDEntryType (269) must be 0, 1 or 2.");
+    const bool is_standard = dialect == Dialect::kStandard;
+    const bool is_price = is_standard && (type == kIndexEntry || type == kMarkEntry);
+    if (type != kBidEntry && type != kOfferEntry && type != kTradeEntry && !is_price) {
+      return Refusal(kBadType, binance_code::kInvalidValue,
+                     is_standard ? "MDEntryType (269) must be 0, 1, 2, 3 or 6."
+                                 : "MDEntryType (269) must be 0, 1 or 2.");
     }
     if (types.contains(type)) {
       return Refusal(kBadType, binance_code::kDuplicateEntries,
@@ -111,6 +123,14 @@ std::expected<std::vector<ViewTerms>, MarketRefusal> ReadTerms(const Message& me
       return std::unexpected(book.error());
     }
     terms.push_back(*book);
+  }
+  if (const ViewTerms prices = ReadPriceTerms(message, types); prices.HasPrices()) {
+    // A snapshot of the prices would replace the book of the same request.
+    if (prices.kind == ViewKind::kPriceSnapshots && !terms.empty()) {
+      return Refusal(kBadType, binance_code::kBadCombination,
+                     "Request snapshots of the book and of MDEntryType (269) 3 or 6 separately.");
+    }
+    terms.push_back(prices);
   }
   return terms;
 }
@@ -164,6 +184,10 @@ std::expected<MarketRequest, MarketRefusal> ReadMarketRequest(const Message& mes
       return Refusal(MarketRejectReason::kNone, binance_code::kDuplicateEntries,
                      "A Symbol (55) is repeated.");
     }
+    if (!(*symbol)->perpetual && std::ranges::any_of(request.terms, &ViewTerms::HasPrices)) {
+      return Refusal(MarketRejectReason::kEntryType, binance_code::kBadCombination,
+                     "Only a perpetual contract has an index and a mark price.");
+    }
     request.symbols.push_back(*symbol);
   }
   if (request.symbols.empty()) {
@@ -171,6 +195,43 @@ std::expected<MarketRequest, MarketRefusal> ReadMarketRequest(const Message& mes
                    "The request has no Symbol (55).");
   }
   return request;
+}
+
+std::expected<MarketRequest, MarketRefusal> ReadStatusRequest(const Message& message,
+                                                              const Services& services) {
+  if (message.Text(tag::kSecurityStatusReqId).size() > kMaxRequestIdBytes) {
+    return Refusal(MarketRejectReason::kNone, binance_code::kIllegalCharacters,
+                   "SecurityStatusReqID (324) is too long.");
+  }
+  if (!message.Has(tag::kSymbol)) {
+    return Refusal(MarketRejectReason::kNone, binance_code::kMissingField,
+                   "The request has no Symbol (55).");
+  }
+  const auto symbol = FindMarketSymbol(message.Text(tag::kSymbol), Dialect::kStandard, services);
+  if (!symbol) {
+    return std::unexpected(symbol.error());
+  }
+  return MarketRequest{.symbols = {*symbol}, .terms = {{.kind = ViewKind::kStatus}}};
+}
+
+void WriteStatusRefusal(MessageWriter& writer, const Message& request,
+                        const MarketRefusal& refusal) {
+  // The values of BusinessRejectReason (380).
+  enum class Cause : std::uint8_t { kOther = 0, kUnknownId = 1, kUnavailable = 4, kNoField = 5 };
+  Cause cause = Cause::kOther;
+  if (request.Char(tag::kSubscriptionRequestType) == kUnsubscribe) {
+    cause = Cause::kUnknownId;
+  } else if (refusal.code == binance_code::kNotServedHere) {
+    cause = Cause::kUnavailable;
+  } else if (refusal.code == binance_code::kMissingField) {
+    cause = Cause::kNoField;
+  }
+  writer.Begin(MsgType::kBusinessMessageReject)
+      .Text(tag::kRefSeqNum, request.Text(tag::kMsgSeqNum))
+      .Text(tag::kRefMsgType, request.Text(tag::kMsgType))
+      .Text(tag::kBusinessRejectRefId, request.Text(tag::kSecurityStatusReqId))
+      .Int(tag::kBusinessRejectReason, std::to_underlying(cause))
+      .Text(tag::kText, refusal.text);
 }
 
 void WriteMarketRefusal(MessageWriter& writer, std::string_view request_id,

@@ -1,4 +1,4 @@
-// Reads a MarketDataRequest (V), and writes its refusal (Y).
+// Reads a MarketDataRequest (V) or a SecurityStatusRequest (e), and writes its refusal.
 //
 // Threads: the loop thread.
 #pragma once
@@ -53,6 +53,13 @@ struct MarketRequest {
 // `message` has passed Validate, and asks for a snapshot or a subscription.
 [[nodiscard]] std::expected<MarketRequest, MarketRefusal> ReadMarketRequest(
     const Message& message, Dialect dialect, const Services& services);
+
+[[nodiscard]] std::expected<MarketRequest, MarketRefusal> ReadStatusRequest(
+    const Message& message, const Services& services);
+
+// Begins a BusinessMessageReject (j) of a SecurityStatusRequest.
+void WriteStatusRefusal(MessageWriter& writer, const Message& request,
+                        const MarketRefusal& refusal);
 
 void WriteMarketRefusal(MessageWriter& writer, std::string_view request_id,
                         const MarketRefusal& refusal);

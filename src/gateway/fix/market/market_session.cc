@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -21,23 +20,39 @@
 #include "gateway/fix/market/market_request.h"
 #include "gateway/fix/market/market_view.h"
 #include "gateway/fix/market/security_list.h"
+#include "gateway/fix/market/state_messages.h"
 #include "gateway/fix/plain/plain_session.h"
 #include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/fix_session.h"
-#include "market_data/depth_replica.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep::fix {
 namespace {
 
-// A session may subscribe once to each symbol's trades, best prices and deeper book. A book's
-// sides count separately if they are requested separately.
-using StreamKey = std::tuple<SymbolId, bool, bool, bool>;
+// A session may subscribe once to each symbol's trades, best prices, deeper book, status and
+// contract prices. Entry types count separately if they are requested separately.
+using StreamKey = std::tuple<SymbolId, bool, bool, bool, bool, bool, bool>;
 
 StreamKey StreamKeyOf(const SymbolInfo& symbol, const ViewTerms& terms) {
-  return {symbol.id, terms.scope.has_bids, terms.scope.has_offers, terms.scope.depth == 1};
+  return {symbol.id,       terms.scope.has_bids, terms.scope.has_offers, terms.scope.depth == 1,
+          terms.IsState(), terms.has_index,      terms.has_mark};
 }
+
+// An MDReqID or a SecurityStatusReqID. The two kinds do not collide.
+struct MarketRequestId {
+  explicit MarketRequestId(const Message& request)
+      : is_status(request.type() == MsgType::kSecurityStatusRequest),
+        text(request.Text(is_status ? tag::kSecurityStatusReqId : tag::kMdReqId)) {}
+
+  [[nodiscard]] std::string FieldName() const {
+    return is_status ? "SecurityStatusReqID (324)" : "MDReqID (262)";
+  }
+  auto operator<=>(const MarketRequestId&) const = default;
+
+  bool is_status;
+  std::string text;
+};
 
 class MarketSession final : public PlainSession {
  public:
@@ -58,22 +73,22 @@ class MarketSession final : public PlainSession {
   }
 
  private:
-  using Requests = std::map<std::string, std::vector<Subscription>, std::less<>>;
+  using Requests = std::map<MarketRequestId, std::vector<Subscription>>;
 
   Intake OnRequest(const Message& message) override {
     if (message.type() == MsgType::kSecurityListRequest) {
       return OnListRequest(message);
     }
-    if (message.type() != MsgType::kMarketDataRequest) {
+    const MarketRequestId id(message);
+    if (id.is_status ? is_binance() : message.type() != MsgType::kMarketDataRequest) {
       RejectType(message);
     } else if (message.Char(tag::kSubscriptionRequestType) != kUnsubscribe) {
-      return OnDataRequest(message);
-    } else if (const auto found = requests_.find(message.Text(tag::kMdReqId));
-               found != requests_.end()) {
+      return OnDataRequest(message, id);
+    } else if (const auto found = requests_.find(id); found != requests_.end()) {
       EndRequest(found);
     } else {
       Refuse(message, {MarketRejectReason::kNone, binance_code::kInvalidRequestId,
-                       "MDReqID (262) does not match any active subscription."});
+                       id.FieldName() + " does not match any active subscription."});
     }
     return Intake::kTaken;
   }
@@ -86,8 +101,8 @@ class MarketSession final : public PlainSession {
     }
     for (auto& [id, subscriptions] : requests_) {
       for (Subscription& subscription : subscriptions) {
-        if (const DepthReplica* book = hub_.FetchBook(subscription.symbol->id)) {
-          SendSnapshot(subscription, *book);
+        if (hub_.Fetch(subscription)) {
+          hub_.SendCurrent(subscription);
         }
       }
     }
@@ -113,40 +128,39 @@ class MarketSession final : public PlainSession {
     return Intake::kTaken;
   }
 
-  Intake OnDataRequest(const Message& message) {
+  Intake OnDataRequest(const Message& message, const MarketRequestId& id) {
     if (HasBacklog()) {
       return Intake::kNotNow;
     }
-    const std::string_view id = message.Text(tag::kMdReqId);
     const bool subscribes = message.Char(tag::kSubscriptionRequestType) != kSnapshotOnly;
-    const auto request = ReadMarketRequest(message, logon().dialect, services());
+    const auto request = id.is_status ? ReadStatusRequest(message, services())
+                                      : ReadMarketRequest(message, logon().dialect, services());
     if (const auto refusal = request ? FindConflict(id, *request, subscribes) : request.error()) {
       Refuse(message, *refusal);
       return Intake::kTaken;
     }
     // Counting visits all symbols, so that the hub fetches their books together.
-    const auto is_missing = [&](const SymbolInfo* symbol) {
-      return hub_.FetchBook(symbol->id) == nullptr;
-    };
-    if (std::ranges::count_if(request->symbols, is_missing) != 0) {
+    std::vector<Subscription> wanted = SubscriptionsOf(id.text, *request);
+    const auto is_missing = [&](const Subscription& one) { return !hub_.Fetch(one); };
+    if (std::ranges::count_if(wanted, is_missing) != 0) {
       return Intake::kNotNow;
     }
     if (subscribes) {
       BeginRequest(id, *request);
       return Intake::kTaken;
     }
-    for (Subscription& once : SubscriptionsOf(id, *request)) {
-      SendSnapshot(once, *hub_.FetchBook(once.symbol->id));
+    for (Subscription& once : wanted) {
+      hub_.SendCurrent(once);
     }
     return Intake::kTaken;
   }
 
-  [[nodiscard]] std::optional<MarketRefusal> FindConflict(std::string_view id,
+  [[nodiscard]] std::optional<MarketRefusal> FindConflict(const MarketRequestId& id,
                                                           const MarketRequest& request,
                                                           bool subscribes) const {
     if (requests_.contains(id)) {
       return MarketRefusal{MarketRejectReason::kDuplicateRequestId, binance_code::kInvalidRequestId,
-                           "MDReqID (262) is already in use on this connection."};
+                           id.FieldName() + " is already in use on this connection."};
     }
     if (!subscribes) {
       return std::nullopt;
@@ -184,11 +198,11 @@ class MarketSession final : public PlainSession {
     return subscriptions;
   }
 
-  void BeginRequest(std::string_view id, const MarketRequest& request) {
-    auto& [kept_id, subscriptions] = *requests_.try_emplace(std::string(id)).first;
-    subscriptions = SubscriptionsOf(kept_id, request);
+  void BeginRequest(const MarketRequestId& id, const MarketRequest& request) {
+    auto& [kept_id, subscriptions] = *requests_.try_emplace(id).first;
+    subscriptions = SubscriptionsOf(kept_id.text, request);
     for (Subscription& subscription : subscriptions) {
-      streams_.emplace(StreamKeyOf(*subscription.symbol, subscription.terms), kept_id);
+      streams_.emplace(StreamKeyOf(*subscription.symbol, subscription.terms), kept_id.text);
       hub_.Subscribe(subscription);
     }
   }
@@ -218,7 +232,11 @@ class MarketSession final : public PlainSession {
         const auto symbol =
             FindMarketSymbol(subscription.symbol->name, logon().dialect, services());
         if (!symbol) {
-          WriteMarketRefusal(writer(), request->first, symbol.error());
+          if (const MarketRequestId& id = request->first; id.is_status) {
+            WriteAbsentSecurity(writer(), id.text, subscription.symbol->name, symbol.error());
+          } else {
+            WriteMarketRefusal(writer(), id.text, symbol.error());
+          }
           Send();
           EndRequest(request);
           break;
@@ -235,13 +253,19 @@ class MarketSession final : public PlainSession {
                               .text = refusal.text});
     }
     Count(services().counters.messages_refused);
-    WriteMarketRefusal(writer(), message.Text(tag::kMdReqId), refusal);
+    if (const MarketRequestId id(message); !id.is_status) {
+      WriteMarketRefusal(writer(), id.text, refusal);
+    } else if (refusal.reason == MarketRejectReason::kUnknownSymbol) {
+      WriteAbsentSecurity(writer(), id.text, message.Text(tag::kSymbol), refusal);
+    } else {
+      WriteStatusRefusal(writer(), message, refusal);
+    }
     Send();
   }
 
   MarketHub& hub_;
-  Requests requests_;                              // by MDReqID
-  std::map<StreamKey, std::string_view> streams_;  // the MDReqID of each
+  Requests requests_;
+  std::map<StreamKey, std::string_view> streams_;  // the request id of each
   bool owes_snapshots_ = false;
 };
 

@@ -29,13 +29,21 @@ enum class ViewKind : std::uint8_t {
   kAllChanges,    // changes of every level; the depth limits only the snapshot
   kTopChanges,    // changes that keep exactly the best levels
   kTopSnapshots,  // a snapshot whenever the best levels change
+  // StateHub serves these, without a MarketView:
+  kStatus,
+  kPriceUpdates,
+  kPriceSnapshots,
 };
 
 struct ViewTerms {
   Dialect dialect = Dialect::kStandard;
   ViewKind kind = ViewKind::kTrades;
   BookScope scope = {};
+  bool has_index = false;
+  bool has_mark = false;
 
+  [[nodiscard]] bool HasPrices() const { return has_index || has_mark; }
+  [[nodiscard]] bool IsState() const { return kind == ViewKind::kStatus || HasPrices(); }
   bool operator==(const ViewTerms&) const = default;
 };
 

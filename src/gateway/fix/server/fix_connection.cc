@@ -33,6 +33,7 @@ Demand DemandOfMessage(const Message& message) {
     case MsgType::kOrderStatusRequest:
       return {Lane::kRead};
     case MsgType::kMarketDataRequest:
+    case MsgType::kSecurityStatusRequest:
       return kSubscriptionDemand;
     case MsgType::kResendRequest:
     case MsgType::kSecurityListRequest:
