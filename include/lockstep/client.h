@@ -103,6 +103,10 @@ struct ClientOptions {
   // symbol's migration cancel the orders too: see Execution::cancel_reason. Later orders are
   // protected again, with no further step.
   CancelOnDisconnectScope cancel_on_disconnect = CancelOnDisconnectScope::kNone;
+
+  // The UDP feeds of all clusters. SubscribeOrderBook then reads its updates from them, and falls
+  // back to the node's connection whenever that node's packets do not arrive.
+  std::vector<UdpFeedAddress> udp_feeds = {};
 };
 
 struct ClientStatistics {
@@ -114,6 +118,8 @@ struct ClientStatistics {
   std::uint64_t connections_lost = 0;
   // Trades that were missed during a switch between nodes and fetched later.
   std::uint64_t trades_fetched = 0;
+  std::uint64_t udp_updates = 0;         // order book updates that came from a UDP feed
+  std::uint64_t udp_packets_resent = 0;  // lost packets that a node has sent again
 };
 
 struct SymbolInfo {
@@ -223,6 +229,15 @@ class Client {
                                  std::function<void(const Trade&)> handler);
   SubscriptionId SubscribeDepth(std::string_view symbol,
                                 std::function<void(const DepthChange&)> handler);
+  // Delivers the book order by order: a snapshot, then every change.
+  SubscriptionId SubscribeOrderBook(std::string_view symbol,
+                                    std::function<void(const OrderBookChange&)> handler);
+  // Both deliver the current value, then each change. After a switch between nodes they continue
+  // with the current value. SubscribeMarkPrice returns 0 for a spot symbol.
+  SubscriptionId SubscribeStatus(std::string_view symbol,
+                                 std::function<void(const StatusChange&)> handler);
+  SubscriptionId SubscribeMarkPrice(std::string_view symbol,
+                                    std::function<void(const MarkPriceChange&)> handler);
   // The handler may be called once more while this function runs.
   void Unsubscribe(SubscriptionId subscription);
 

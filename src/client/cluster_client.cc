@@ -304,9 +304,12 @@ void ClusterClient::Unsubscribe(std::uint32_t symbol, std::uint8_t kind) {
   std::erase_if(subscriptions_, [&](const Subscription& known) {
     return known.symbol == symbol && known.kind == kind;
   });
+  SendToFeedNode(subscribe_commands_.Unsubscribe(symbol, kind));
+}
+
+void ClusterClient::SendToFeedNode(std::span<const std::byte> message) {
   if (feed_node_ != kNoNode) {
-    static_cast<void>(
-        nodes_[feed_node_].connection().Send(subscribe_commands_.Unsubscribe(symbol, kind)));
+    static_cast<void>(nodes_[feed_node_].connection().Send(message));
   }
 }
 
@@ -318,6 +321,7 @@ void ClusterClient::PlaceSubscriptions() {
     const std::size_t node = (target_ + step) % nodes_.size();  // the target comes last
     if (nodes_[node].IsReady()) {
       feed_node_ = node;
+      ++feed_connection_;
       for (Subscription& subscription : subscriptions_) {
         subscription.due_ns = 0;
       }

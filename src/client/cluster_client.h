@@ -123,6 +123,12 @@ class ClusterClient {
   // subscribed.
   void Subscribe(std::uint32_t symbol, std::uint8_t kind);
   void Unsubscribe(std::uint32_t symbol, std::uint8_t kind);
+  // The node with the subscriptions, or kNoNode.
+  [[nodiscard]] std::size_t feed_node() const { return feed_node_; }
+  // Increases whenever the subscriptions move to another connection.
+  [[nodiscard]] std::uint64_t feed_connection() const { return feed_connection_; }
+  // Sends a message once, without awaiting a response. Does nothing without such a node.
+  void SendToFeedNode(std::span<const std::byte> message);
 
   // Adds the nodes that are not known yet.
   void AddNodes(const std::vector<NodeAddresses>& nodes);
@@ -200,6 +206,7 @@ class ClusterClient {
   std::vector<pollfd> waits_;
   std::size_t target_ = 0;
   std::size_t feed_node_ = kNoNode;  // the node with the subscriptions
+  std::uint64_t feed_connection_ = 0;
   bool is_probing_ = true;
   RequestId probe_ = {};  // while probing: the request that was sent last
   std::int64_t hold_until_ns_ = 0;

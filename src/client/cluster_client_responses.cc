@@ -120,7 +120,6 @@ void ClusterClient::HandleMessage(std::size_t node, std::span<const std::byte> m
     case sbe::RequestReplayed::sbeTemplateId():
     case sbe::CancelAllReport::sbeTemplateId():
     case sbe::AssetDefinition::sbeTemplateId():
-    case sbe::SymbolDefinition::sbeTemplateId():
     case sbe::AccountDefinition::sbeTemplateId():
     case sbe::AccountTerms::sbeTemplateId():
     case sbe::FeeTier::sbeTemplateId():
@@ -132,6 +131,11 @@ void ClusterClient::HandleMessage(std::size_t node, std::span<const std::byte> m
     case sbe::FuturesWalletRow::sbeTemplateId():
     case sbe::QueryEnd::sbeTemplateId():
       return HandleReply(node, message);
+    case sbe::SymbolDefinition::sbeTemplateId():
+      if (const auto source = SourceOfReply(message); source && source->request != RequestId()) {
+        return HandleReply(node, message);
+      }
+      break;  // part of a resent packet of the UDP feed
     case sbe::HoldingUpdate::sbeTemplateId():
       HandleReply(node, message);  // only a response to ChangeHolding has a request id
       break;

@@ -375,6 +375,22 @@ Client::SubscriptionId Client::SubscribeDepth(std::string_view symbol,
   return impl_->subscriptions().AddDepth(std::string(symbol), std::move(handler));
 }
 
+Client::SubscriptionId Client::SubscribeOrderBook(
+    std::string_view symbol, std::function<void(const OrderBookChange&)> handler) {
+  return impl_->subscriptions().AddOrderBook(std::string(symbol), std::move(handler),
+                                             impl_->uses_udp());
+}
+
+Client::SubscriptionId Client::SubscribeStatus(std::string_view symbol,
+                                               std::function<void(const StatusChange&)> handler) {
+  return impl_->subscriptions().AddStatus(std::string(symbol), std::move(handler));
+}
+
+Client::SubscriptionId Client::SubscribeMarkPrice(
+    std::string_view symbol, std::function<void(const MarkPriceChange&)> handler) {
+  return impl_->subscriptions().AddMarkPrice(std::string(symbol), std::move(handler));
+}
+
 void Client::Unsubscribe(SubscriptionId subscription) {
   impl_->subscriptions().Remove(subscription);
 }
@@ -407,7 +423,7 @@ ClientStatistics Client::Statistics() const {
     all.connections += counters.connections;
     all.websockets += counters.websockets;
     all.connections_lost += counters.connections_lost;
-    cluster->session().Do([&] { all.trades_fetched += cluster->market_feed().fetched(); });
+    cluster->session().Do([&] { cluster->market_feed().AddStatistics(all); });
   }
   return all;
 }

@@ -101,7 +101,15 @@ std::string Client::Impl::ValidateOptions() const {
 
 std::string Client::Impl::Start() {
   std::string error = ValidateOptions();
-  return error.empty() ? directory_.Start() : error;
+  if (!error.empty()) {
+    return error;
+  }
+  const auto listening = udp_.Start(options_.udp_feeds, [this](const auto& packets) {
+    for (ClusterView* cluster : directory_.all_clusters()) {
+      cluster->market_feed().HandlePackets(packets, host_.clock().MonotonicNs());
+    }
+  });
+  return listening.ok() ? directory_.Start() : "udp_feeds: " + listening.message();
 }
 
 // ---- orders ----

@@ -14,6 +14,7 @@
 #include "client_sdk/address_options.h"
 #include "client_sdk/cluster_directory.h"
 #include "client_sdk/cluster_session.h"
+#include "client_sdk/feeds/udp_listener.h"
 #include "client_sdk/subscriptions.h"
 #include "lockstep/sdk.h"
 #include "protocol/reference_data.h"
@@ -50,6 +51,7 @@ class Client::Impl {
 
   [[nodiscard]] ClusterDirectory& directory() { return directory_; }
   [[nodiscard]] Subscriptions& subscriptions() { return subscriptions_; }
+  [[nodiscard]] bool uses_udp() const { return !options_.udp_feeds.empty(); }
 
  private:
   [[nodiscard]] std::string ValidateOptions() const;
@@ -59,6 +61,7 @@ class Client::Impl {
   const ClientOptions options_;
   Subscriptions subscriptions_{directory_};
   ClusterDirectory directory_{host_, options_, [this] { subscriptions_.FollowMigrations(); }};
+  UdpListener udp_;  // after the directory, which its thread uses
 };
 
 }  // namespace lockstep::sdk

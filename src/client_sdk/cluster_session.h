@@ -88,6 +88,9 @@ class ClusterSession {
 
   // Queues `callback` to run soon, without the lock.
   void Defer(std::function<void()> callback) { deferred_.push_back(std::move(callback)); }
+  [[nodiscard]] std::size_t deferred() const { return deferred_.size(); }
+  // Makes the session's own thread read from now on, as Subscribe does.
+  void KeepListening() { is_subscribed_ = true; }
   [[nodiscard]] ClusterClient& client() { return client_; }
 
   // Whether this thread is running a user handler.

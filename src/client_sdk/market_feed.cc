@@ -1,13 +1,19 @@
 #include "client_sdk/market_feed.h"
 
 #include <algorithm>
+#include <array>
 
+#include "client/cluster_client.h"
 #include "client/wire.h"
 #include "client_sdk/cluster_session.h"
 #include "lockstep/orders.h"
+#include "lockstep_sbe/FeedResendRequest.h"
+#include "lockstep_sbe/MarkPriceUpdate.h"
 #include "lockstep_sbe/MarketDataKind.h"
+#include "lockstep_sbe/StatusUpdate.h"
 #include "lockstep_sbe/SubscribeAck.h"
 #include "lockstep_sbe/Trade.h"
+#include "protocol/entry.h"
 #include "protocol/timeline/id_jump.h"
 
 namespace lockstep {
@@ -18,6 +24,8 @@ constexpr auto kDepth = static_cast<std::uint8_t>(sbe::MarketDataKind::DEPTH);
 // A node that has just restarted may need seconds to store all trades.
 constexpr std::int64_t kFetchPauseMs = 100;
 constexpr int kMaxFailedFetches = 100;
+// UDP has no back pressure, so packets are dropped while this many handler calls wait.
+constexpr std::size_t kMaxWaitingCalls = 100'000;
 
 }  // namespace
 
@@ -54,6 +62,9 @@ void MarketFeed::SubscribeDepth(SubscriptionId id, std::shared_ptr<const SymbolI
 
 void MarketFeed::Unsubscribe(SubscriptionId id) {
   session_().Do([&] {
+    statuses_.Remove(id);
+    mark_prices_.Remove(id);
+    orders_.Remove(id);
     for (auto& [symbol, stream] : trades_) {
       if (stream.subscribers.erase(id) > 0 && stream.subscribers.empty()) {
         session_().client().Unsubscribe(symbol, kTrades);
@@ -88,14 +99,29 @@ bool MarketFeed::Detach(const std::string& symbol, std::function<void(const Stre
       }
       depths_.erase(found);
     }
-    if (streams.trades || streams.depth) {
+    if (const auto attached = attached_.extract(symbol)) {
+      streams.symbol = attached.mapped();
+      streams.statuses = statuses_.Detach(streams.symbol->id.value());
+      streams.mark_prices = mark_prices_.Detach(streams.symbol->id.value());
+      streams.orders = orders_.Detach(streams.symbol->id.value());
+    }
+    if (streams.trades || streams.depth || streams.symbol) {
       session_().Defer([streams, attach = std::move(attach)] { attach(streams); });
     }
   });
-  return streams.trades || streams.depth;
+  return streams.trades || streams.depth || streams.symbol;
 }
 
 void MarketFeed::Attach(const Streams& streams, const std::shared_ptr<const SymbolInfo>& symbol) {
+  if (streams.symbol) {
+    const std::shared_ptr<const SymbolInfo> info = symbol ? symbol : streams.symbol;
+    session_().Do([&] {
+      attached_[info->name] = info;
+      statuses_.Add(info, streams.statuses);
+      mark_prices_.Add(info, streams.mark_prices);
+      orders_.Add(info, streams.orders);
+    });
+  }
   if (streams.trades) {
     const std::shared_ptr<const SymbolInfo> info = symbol ? symbol : streams.trades->symbol;
     session_().Do([&] {
@@ -125,8 +151,66 @@ void MarketFeed::Attach(const Streams& streams, const std::shared_ptr<const Symb
   }
 }
 
+// ---- the connection ----
+
+void MarketFeed::Join(std::uint32_t symbol, std::uint8_t kind) {
+  session_().KeepListening();
+  session_().client().Subscribe(symbol, kind);
+}
+
+void MarketFeed::Leave(std::uint32_t symbol, std::uint8_t kind) {
+  session_().client().Unsubscribe(symbol, kind);
+}
+
+void MarketFeed::RequestPackets(std::uint64_t feed_id, std::uint64_t first, std::uint32_t count) {
+  std::array<std::byte, kMessageHeaderBytes + sbe::FeedResendRequest::sbeBlockLength()> request{};
+  Encode<sbe::FeedResendRequest>(request.data(), request.size())
+      .feedId(feed_id)
+      .firstPacket(first)
+      .count(count);
+  session_().client().SendToFeedNode(request);
+}
+
+void MarketFeed::Defer(std::function<void()> call) { session_().Defer(std::move(call)); }
+
+void MarketFeed::FollowConnection() {
+  const std::uint64_t connection = session_().client().feed_connection();
+  if (std::exchange(connection_, connection) != connection) {
+    packets_.Reset();
+    orders_.Reset();
+  }
+}
+
+void MarketFeed::HandlePackets(std::span<const ReceivedPacket> packets, std::int64_t now_ns) {
+  ClusterSession& session = session_();
+  session.Do([&] {
+    if (!orders_.empty() && session.client().feed_node() != ClusterClient::kNoNode) {
+      FollowConnection();
+      packets_.HandlePackets(session.deferred() < kMaxWaitingCalls ? packets : packets.first(0),
+                             now_ns);
+    }
+  });
+}
+
+void MarketFeed::AddStatistics(sdk::ClientStatistics& statistics) const {
+  statistics.trades_fetched += fetched_;
+  statistics.udp_updates += orders_.udp_updates();
+  statistics.udp_packets_resent += packets_.resent();
+}
+
 void MarketFeed::HandleMessage(std::size_t node, std::span<const std::byte> message) {
+  if (node == session_().client().feed_node()) {
+    FollowConnection();
+    if (packets_.HandleMessage(message)) {
+      return;
+    }
+    orders_.HandleMessage(message);
+  }
   switch (TemplateIdOf(message)) {
+    case sbe::StatusUpdate::sbeTemplateId():
+      return statuses_.HandleUpdate(message);
+    case sbe::MarkPriceUpdate::sbeTemplateId():
+      return mark_prices_.HandleUpdate(message);
     case sbe::SubscribeAck::sbeTemplateId():
       return OnSubscribed(node, message);
     case sbe::Trade::sbeTemplateId():
@@ -153,7 +237,7 @@ void MarketFeed::OnSubscribed(std::size_t node, std::span<const std::byte> messa
     return;
   }
   const auto found = trades_.find(ack->symbol());
-  if (found == trades_.end()) {
+  if (ack->kindRaw() != kTrades || found == trades_.end()) {
     return;
   }
   TradeStream& stream = found->second;
@@ -168,7 +252,7 @@ void MarketFeed::OnSubscribed(std::size_t node, std::span<const std::byte> messa
 void MarketFeed::HandleTrade(std::span<const std::byte> message) {
   auto event = As<sbe::Trade>(message);
   const auto found = event ? trades_.find(event->header().symbol()) : trades_.end();
-  if (found == trades_.end()) {
+  if (found == trades_.end() || found->second.subscribers.empty()) {
     return;
   }
   TradeStream& stream = found->second;

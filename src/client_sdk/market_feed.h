@@ -5,8 +5,8 @@
 // trades are buffered. A book restarts from the next node's snapshot, but never goes back behind
 // the state that the user has received. The same holds when a symbol migrates: the new cluster's
 // feed takes over the subscriptions.
-// Threads: call all functions with the lock of the cluster's session held, except Subscribe… and
-// Unsubscribe, which take it.
+// Threads: call all functions with the lock of the cluster's session held, except Subscribe…,
+// Unsubscribe, Detach, Attach and HandlePackets, which take it.
 #pragma once
 
 #include <cstddef>
@@ -22,6 +22,11 @@
 #include <vector>
 
 #include "base/status.h"
+#include "client_sdk/feeds/feed_link.h"
+#include "client_sdk/feeds/latest_feed.h"
+#include "client_sdk/feeds/order_feed.h"
+#include "client_sdk/feeds/packet_sequencer.h"
+#include "client_sdk/feeds/received_packet.h"
 #include "client_sdk/trade_fetcher.h"
 #include "lockstep/client.h"
 #include "lockstep/market_data.h"
@@ -32,7 +37,7 @@ namespace lockstep {
 
 class ClusterSession;
 
-class MarketFeed {
+class MarketFeed final : private FeedLink {
  public:
   using SubscriptionId = sdk::Client::SubscriptionId;
   using TradeHandler = std::function<void(const sdk::Trade&)>;
@@ -56,8 +61,10 @@ class MarketFeed {
   void Attach(const Streams& streams, const std::shared_ptr<const SymbolInfo>& symbol);
 
   void HandleMessage(std::size_t node, std::span<const std::byte> message);
+  // See PacketSequencer::HandlePackets.
+  void HandlePackets(std::span<const ReceivedPacket> packets, std::int64_t now_ns);
 
-  [[nodiscard]] std::uint64_t fetched() const { return fetched_; }
+  void AddStatistics(sdk::ClientStatistics& statistics) const;
   // Call this without the session's lock, before the session stops.
   void Stop() { fetcher_.Stop(); }
 
@@ -89,6 +96,13 @@ class MarketFeed {
     std::map<std::pair<std::uint8_t, std::int64_t>, sdk::DepthLevel> behind{};
   };
 
+  void Join(std::uint32_t symbol, std::uint8_t kind) override;
+  void Leave(std::uint32_t symbol, std::uint8_t kind) override;
+  void RequestPackets(std::uint64_t feed_id, std::uint64_t first, std::uint32_t count) override;
+  void Defer(std::function<void()> call) override;
+  // Restarts the order books if the subscriptions have moved to another connection.
+  void FollowConnection();
+
   // Resets the stream for a new subscriber, which needs the whole book.
   DepthStream& ResetBook(std::shared_ptr<const SymbolInfo> symbol);
   void OnSubscribed(std::size_t node, std::span<const std::byte> message);
@@ -106,6 +120,14 @@ class MarketFeed {
   const std::function<ClusterSession&()> session_;
   std::map<std::uint32_t, TradeStream> trades_;  // by symbol
   std::map<std::uint32_t, DepthStream> depths_;
+  std::map<std::string, std::shared_ptr<const SymbolInfo>> attached_;  // by name
+  StatusFeed statuses_{*this};
+  MarkPriceFeed mark_prices_{*this};
+  OrderFeed orders_{*this};
+  PacketSequencer packets_{*this,
+                           [this](const ReceivedPacket& packet) { orders_.HandlePacket(packet); },
+                           [this] { orders_.HandleBreak(); }};
+  std::uint64_t connection_ = 0;  // see ClusterClient::feed_connection
   std::uint64_t fetched_ = 0;
   TradeFetcher fetcher_;
 };
@@ -113,6 +135,10 @@ class MarketFeed {
 struct MarketFeed::Streams {
   std::optional<TradeStream> trades;
   std::optional<DepthStream> depth;
+  std::shared_ptr<const SymbolInfo> symbol;  // set if one of the following has a subscriber
+  StatusFeed::Subscribers statuses;
+  MarkPriceFeed::Subscribers mark_prices;
+  OrderFeed::Subscribers orders;
 };
 
 }  // namespace lockstep

@@ -37,6 +37,44 @@ Subscriptions::Id Subscriptions::AddDepth(const std::string& symbol,
   });
 }
 
+Subscriptions::Id Subscriptions::AddStreams(
+    const std::string& symbol, const std::function<void(MarketFeed::Streams&, Id)>& fill) {
+  return Add(symbol, [&](MarketFeed& feed, Id id, const std::shared_ptr<const SymbolInfo>& info) {
+    MarketFeed::Streams streams;
+    streams.symbol = info;
+    fill(streams, id);
+    feed.Attach(streams, info);
+  });
+}
+
+Subscriptions::Id Subscriptions::AddOrderBook(const std::string& symbol, OrderFeed::Handler handler,
+                                              bool uses_udp) {
+  return AddStreams(symbol, [&](MarketFeed::Streams& streams, Id id) {
+    streams.orders[id] = std::move(handler);
+    if (uses_udp) {
+      // A book on UDP has no subscription of its own that a failover or a migration would move.
+      streams.statuses[id].handler = [](const auto& /*status*/) {};
+    }
+  });
+}
+
+Subscriptions::Id Subscriptions::AddStatus(const std::string& symbol, StatusFeed::Handler handler) {
+  return AddStreams(symbol, [&](MarketFeed::Streams& streams, Id id) {
+    streams.statuses[id].handler = std::move(handler);
+  });
+}
+
+Subscriptions::Id Subscriptions::AddMarkPrice(const std::string& symbol,
+                                              MarkPriceFeed::Handler handler) {
+  if (const Listing listing = directory_.Find(symbol);
+      listing.symbol == nullptr || !listing.symbol->perpetual) {
+    return 0;
+  }
+  return AddStreams(symbol, [&](MarketFeed::Streams& streams, Id id) {
+    streams.mark_prices[id].handler = std::move(handler);
+  });
+}
+
 void Subscriptions::Remove(Id id) {
   {
     const std::lock_guard lock(mutex_);
@@ -89,6 +127,9 @@ void Subscriptions::Migrate(const std::string& symbol, ClusterView& from) {
 MarketFeed::Streams Subscriptions::WithoutRemoved(MarketFeed::Streams streams) {
   const std::lock_guard lock(mutex_);
   for (const auto& [id, is_being_removed] : removed_) {
+    streams.statuses.erase(id);
+    streams.mark_prices.erase(id);
+    streams.orders.erase(id);
     if (streams.trades && streams.trades->subscribers.erase(id) > 0 &&
         streams.trades->subscribers.empty()) {
       streams.trades.reset();

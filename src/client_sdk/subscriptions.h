@@ -14,6 +14,8 @@
 
 #include "client_sdk/cluster_directory.h"
 #include "client_sdk/cluster_view.h"
+#include "client_sdk/feeds/latest_feed.h"
+#include "client_sdk/feeds/order_feed.h"
 #include "client_sdk/market_feed.h"
 #include "lockstep/client.h"
 
@@ -28,6 +30,10 @@ class Subscriptions {
   // Returns 0 if the symbol is unknown.
   Id AddTrades(const std::string& symbol, MarketFeed::TradeHandler handler);
   Id AddDepth(const std::string& symbol, MarketFeed::DepthHandler handler);
+  Id AddOrderBook(const std::string& symbol, OrderFeed::Handler handler, bool uses_udp);
+  Id AddStatus(const std::string& symbol, StatusFeed::Handler handler);
+  // Also returns 0 for a spot symbol.
+  Id AddMarkPrice(const std::string& symbol, MarkPriceFeed::Handler handler);
   void Remove(Id id);
 
   // Migrates each subscription to the cluster that now owns its symbol.
@@ -36,6 +42,9 @@ class Subscriptions {
  private:
   template <class Subscribe>
   Id Add(const std::string& symbol, const Subscribe& subscribe);
+  // `fill` puts the new subscriber into the streams.
+  Id AddStreams(const std::string& symbol,
+                const std::function<void(MarketFeed::Streams&, Id)>& fill);
   void Migrate(const std::string& symbol, ClusterView& from);
   // Drops the subscriptions that were removed since the migration started, so that their handlers
   // are not called again.

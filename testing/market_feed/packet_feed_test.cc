@@ -35,7 +35,7 @@ class PacketFeedTest : public ::testing::Test {
   SimulatedClock clock_{1'000'000};
   std::vector<ReceivedPacket> sent_;
   PacketFeed feed_{kFeedId, 2, clock_, [this](std::span<const std::byte> packet) {
-                     sent_.push_back(ReceivedPacket::Parse(packet));
+                     sent_.push_back(ParseValidPacket(packet));
                    }};
   EngineMarket market_{1, EngineMarket::Routing::kManual};
 };

@@ -1,6 +1,5 @@
 #include "testing/support/udp_receiver.h"
 
-#include <arpa/inet.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -19,31 +18,14 @@
 #include "lockstep_sbe/SubscribeAck.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
+#include "net/client/datagram_receiver.h"
 #include "protocol/entry.h"
-#include "protocol/frame.h"
 
 namespace lockstep {
 namespace {
 
 constexpr int kPatienceMs = 60'000;
 constexpr std::size_t kDocumentedPacketBytes = 1'400;
-
-FileDescriptor BindUdp(const std::string& host, std::uint16_t port) {
-  FileDescriptor udp(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_port = htons(port);
-  address.sin_addr.s_addr = inet_addr(host.c_str());
-  EXPECT_EQ(bind(udp.get(), reinterpret_cast<const sockaddr*>(&address), sizeof(address)), 0);
-  return udp;
-}
-
-ReceivedPacket EmptyPacketOf(const sbe::FeedPacket& header) {
-  return {.feed_id = header.feedId(),
-          .number = header.packetNumber(),
-          .member = header.member(),
-          .messages = {}};
-}
 
 // The session's next message; empty after a failure.
 std::span<const std::byte> NextMessage(SbeClient& session) {
@@ -54,33 +36,16 @@ std::span<const std::byte> NextMessage(SbeClient& session) {
 
 }  // namespace
 
-ReceivedPacket ReceivedPacket::Parse(std::span<const std::byte> datagram) {
+ReceivedPacket ParseValidPacket(std::span<const std::byte> datagram) {
   EXPECT_LE(datagram.size(), kDocumentedPacketBytes);
-  const auto take = [&datagram] {
-    const auto frame = datagram.first(ReadFrameHeader(datagram).length);
-    datagram = datagram.subspan(frame.size());
-    return frame.subspan(kFrameHeaderBytes);
-  };
-  const auto header = As<sbe::FeedPacket>(take()).value();
-  ReceivedPacket packet = EmptyPacketOf(header);
-  while (!datagram.empty()) {
-    const auto message = take();
-    packet.messages.emplace_back(message.begin(), message.end());
-  }
-  EXPECT_EQ(packet.messages.size(), header.messageCount());
-  return packet;
+  return ReceivedPacket::Parse(datagram).value();
 }
 
-UdpReceiver::UdpReceiver() : socket_(BindUdp("127.0.0.1", 0)) {}
+UdpReceiver::UdpReceiver() : UdpReceiver("127.0.0.1", 0, "") {}
 
 UdpReceiver::UdpReceiver(const std::string& group, std::uint16_t port,
                          const std::string& own_address)
-    : socket_(BindUdp(group, port)) {
-  const ip_mreq membership{.imr_multiaddr = {inet_addr(group.c_str())},
-                           .imr_interface = {inet_addr(own_address.c_str())}};
-  EXPECT_EQ(
-      setsockopt(socket_.get(), IPPROTO_IP, IP_ADD_MEMBERSHIP, &membership, sizeof(membership)), 0);
-}
+    : socket_(OpenDatagramReceiver(group, port, own_address).value()) {}
 
 std::uint16_t UdpReceiver::port() const {
   sockaddr_in address{};
@@ -98,7 +63,7 @@ std::optional<ReceivedPacket> UdpReceiver::Receive() const {
   if (size < 0) {
     return std::nullopt;
   }
-  return ReceivedPacket::Parse(std::span(buffer).first(static_cast<std::size_t>(size)));
+  return ParseValidPacket(std::span(buffer).first(static_cast<std::size_t>(size)));
 }
 
 ResentPackets RequestPackets(SbeClient& session, std::uint64_t feed_id, std::uint64_t first,
@@ -112,7 +77,7 @@ ResentPackets RequestPackets(SbeClient& session, std::uint64_t feed_id, std::uin
   ResentPackets resent;
   for (auto message = NextMessage(session); !message.empty(); message = NextMessage(session)) {
     if (const auto header = As<sbe::FeedPacket>(message)) {
-      ReceivedPacket& packet = resent.packets.emplace_back(EmptyPacketOf(*header));
+      ReceivedPacket& packet = resent.packets.emplace_back(ReceivedPacket::Begin(*header));
       for (int left = header->messageCount(); left > 0; --left) {
         const auto content = NextMessage(session);
         packet.messages.emplace_back(content.begin(), content.end());
@@ -155,7 +120,7 @@ PacketBook::PacketBook(std::uint32_t symbol, SbeClient& session) : symbol_(symbo
 
 void PacketBook::Apply(const ReceivedPacket& packet) {
   for (const auto& message : packet.messages) {
-    // All three kinds of message start with an EventHeader.
+    // All kinds of message start with an EventHeader.
     auto event = Decode<sbe::Trade>(message);
     const sbe::EventHeader& header = event.header();
     EXPECT_EQ(header.account(), 0U) << "the feed is public";

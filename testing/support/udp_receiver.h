@@ -11,19 +11,12 @@
 
 #include "base/os/posix_file.h"
 #include "client/sbe_client.h"
+#include "client_sdk/feeds/received_packet.h"
 #include "market_data/order_book_fold.h"
 
 namespace lockstep {
 
-struct ReceivedPacket {
-  std::uint64_t feed_id = 0;
-  std::uint64_t number = 0;
-  std::int32_t member = 0;
-  std::vector<std::vector<std::byte>> messages;  // without their framing headers
-
-  [[nodiscard]] static ReceivedPacket Parse(std::span<const std::byte> datagram);
-  friend bool operator==(const ReceivedPacket&, const ReceivedPacket&) = default;
-};
+[[nodiscard]] ReceivedPacket ParseValidPacket(std::span<const std::byte> datagram);
 
 class UdpReceiver {
  public:

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <ctime>
@@ -17,7 +19,11 @@
 
 #include "client/command_builder.h"
 #include "client/credentials.h"
+#include "client/wire.h"
+#include "lockstep/client.h"
+#include "lockstep_sbe/MarkPriceUpdate.h"
 #include "lockstep_sbe/Side.h"
+#include "testing/support/sdk_watcher.h"
 #include "testing/support/udp_receiver.h"
 #include "testing/system/system_fixture.h"
 
@@ -100,6 +106,41 @@ TEST_F(UdpFeedTest, ABookFollowsAnOrderAndAHalt) {
   EXPECT_EQ(book.Orders()[0].price_ticks, kBid.price_ticks);
   EXPECT_THAT(HttpGet(exchange_->http_address(), "/metrics").body,
               ::testing::HasSubstr("\nlockstep_udp_feed_send_failures_total 0\n"));
+}
+
+TEST_F(UdpFeedTest, ThePacketsAndTheSdkHaveTheSameMarkPrice) {
+  Start();
+  const auto admin = [&](std::vector<std::string> words) {
+    words.insert(words.begin(),
+                 {"admin", "--http", exchange_->http_address(), "--keys", exchange_->keys_path()});
+    const Finished finished = RunLockstep(words);
+    EXPECT_EQ(finished.exit_code, 0) << finished.output;
+  };
+  admin({"symbol", "create", "BTCUSDT.P", "--base", "BTC", "--quote", "USDT", "--price-scale", "2",
+         "--quantity-scale", "3"});
+  admin({"contract", "set", "BTCUSDT.P", "--feeds", "901,902,903", "--fund", "2000", "--mark",
+         "60000", "--tiers", "0:50:0.01"});
+  std::atomic<std::int64_t> funding_ns = 0;
+  std::atomic<int> updates = 0;
+  const auto on_mark = [&](const sdk::MarkPriceChange& change) {
+    EXPECT_EQ(change.mark_price, sdk::Decimal("60000"));
+    EXPECT_TRUE(change.is_stale && change.index_price.IsZero());
+    funding_ns = change.next_funding_ns;
+    ++updates;
+  };
+  sdk::ClientOptions options;
+  options.nodes = {{.sbe = exchange_->sbe_address(), .rest = {}}};
+  SdkWatcher watcher(options, keys_.maker);
+  EXPECT_EQ(watcher.client().SubscribeMarkPrice("BTCUSDT", on_mark), 0U);
+  EXPECT_NE(watcher.client().SubscribeMarkPrice("BTCUSDT.P", on_mark), 0U);
+  ASSERT_TRUE(SdkWatcher::Await([&] { return updates >= 2; }));
+  EXPECT_TRUE(SdkWatcher::Await([&] {
+    return std::ranges::any_of(Next().messages, [&](const auto& message) {
+      const auto update = As<sbe::MarkPriceUpdate>(message);
+      return update && update->markPrice() == 6'000'000'000'000 &&
+             update->nextFundingNs() == funding_ns;
+    });
+  }));
 }
 
 TEST_F(UdpFeedTest, PacketsAreResentUntilTheNodeRestarts) {

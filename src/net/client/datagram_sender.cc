@@ -1,33 +1,18 @@
 #include "net/client/datagram_sender.h"
 
-#include <arpa/inet.h>
 #include <sys/socket.h>
 
 #include <cerrno>
-#include <cstdint>
 #include <expected>
 
 #include "net/address.h"
+#include "net/client/ipv4_address.h"
 
 namespace lockstep {
 namespace {
 
 // Holds a burst of a few thousand packets, if net.core.wmem_max allows it.
 constexpr int kSendBufferBytes = 8 << 20;
-
-const sockaddr* AsGeneric(const sockaddr_in& address) {
-  return reinterpret_cast<const sockaddr*>(&address);
-}
-
-Result<sockaddr_in> ParseIpv4(const std::string& host, std::uint16_t port) {
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_port = htons(port);
-  if (inet_pton(AF_INET, host.c_str(), &address.sin_addr) != 1) {
-    return Error(StatusCode::kInvalidArgument, "\"" + host + "\" is not a numeric IPv4 address");
-  }
-  return address;
-}
 
 Result<FileDescriptor> OpenBound(const DatagramRoute& route) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto from,

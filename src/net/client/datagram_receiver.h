@@ -1,0 +1,18 @@
+// Opens a socket that receives UDP datagrams.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "base/os/posix_file.h"
+#include "base/status.h"
+
+namespace lockstep {
+
+// `host` is a numeric IPv4 address of this machine, or a multicast group. The socket joins a group on
+// the network of the address `interface`; empty: the routing table decides. It never blocks.
+[[nodiscard]] Result<FileDescriptor> OpenDatagramReceiver(const std::string& host,
+                                                          std::uint16_t port,
+                                                          const std::string& interface);
+
+}  // namespace lockstep
