@@ -62,6 +62,8 @@ nav:
       - docs/binance-differences.md
       - docs/futures.md
       - docs/fix.md
+      - docs/fix-tags.md
+      - docs/fix-order-states.md
       - docs/fix-market-data.md
       - docs/fix-binance.md
       - Binary protocol: docs/protocol.md

@@ -39,8 +39,8 @@ add_custom_command(
 
 # The validation tables of the FIX gateway.
 set(fix_tables ${codec_dir}/fix_tables.inc)
-set(fix_tables_inputs ${CMAKE_SOURCE_DIR}/cmake/fix_tables.py ${CMAKE_SOURCE_DIR}/schema/fix/lockstep-fix44.xml
-  ${CMAKE_SOURCE_DIR}/schema/fix/binance-requests.xml)
+set(fix_tables_inputs ${CMAKE_SOURCE_DIR}/cmake/fix_tables.py ${CMAKE_SOURCE_DIR}/schema/fix/fix44.txt
+  ${CMAKE_SOURCE_DIR}/schema/fix/lockstep-fix44.xml ${CMAKE_SOURCE_DIR}/schema/fix/binance-requests.xml)
 add_custom_command(
   OUTPUT ${fix_tables}
   COMMAND ${Python3_EXECUTABLE} ${fix_tables_inputs} ${fix_tables}

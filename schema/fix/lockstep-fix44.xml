@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Lockstep's standard dialect of FIX 4.4, in the format that QuickFIX loads. The gateway checks incoming messages against this file.
+<!-- Lockstep's standard dialect of FIX 4.4, in the format that QuickFIX loads. It lists the tags that the gateway reads or writes.
      A field lists all of its values in FIX 4.4. A value that we do not serve gets a business refusal, not a session Reject. -->
 <fix type="FIX" major="4" minor="4" servicepack="0">
   <header>
@@ -81,6 +81,7 @@
       <field name="Price" required="N"/>
       <field name="StopPx" required="N"/>
       <field name="TimeInForce" required="N"/>
+      <field name="ExpireTime" required="N"/>
       <field name="Text" required="N"/>
       <field name="PositionEffect" required="N"/>
       <field name="SelfTradePreventionMode" required="N"/>
@@ -113,8 +114,10 @@
       <field name="Price" required="N"/>
       <field name="StopPx" required="N"/>
       <field name="TimeInForce" required="N"/>
+      <field name="ExpireTime" required="N"/>
       <field name="Text" required="N"/>
       <field name="PositionEffect" required="N"/>
+      <field name="SelfTradePreventionMode" required="N"/>
     </message>
     <message name="OrderMassCancelRequest" msgtype="q" msgcat="app">
       <field name="ClOrdID" required="Y"/>
@@ -377,7 +380,8 @@
       <value enum="1" description="GTC"/>
       <value enum="3" description="IOC"/>
       <value enum="4" description="FOK"/>
-      <value enum="0"/><value enum="2"/><value enum="5"/><value enum="6"/><value enum="7"/>
+      <value enum="6" description="GTD"/>
+      <value enum="0"/><value enum="2"/><value enum="5"/><value enum="7"/>
     </field>
     <field number="60" name="TransactTime" type="UTCTIMESTAMP"/>
     <field number="66" name="ListID" type="STRING"/>

@@ -1,6 +1,7 @@
 """Our standard dictionary agrees with FIX 4.4, so that a client may keep its own."""
 
 import os
+import runpy
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -60,3 +61,17 @@ def test_messages_are_standard_but_for_custom_tags_in_requests():
             group, expected_group = members[tag][1], expected[tag][1]
             assert list(group) == [member for index, member in enumerate(expected_group) if index == 0 or member in group], (kind, tag)
             assert required_tags(group) == required_tags(expected_group), (kind, tag)
+
+
+def test_our_table_of_the_standard_is_complete_and_exact():
+    def shape(members):
+        return [(tag, shape(group)) for tag, (_, group) in members.items()]
+
+    ours, standard = dictionaries()
+    table = runpy.run_path(ROOT / "cmake/fix_tables.py")["read_table"](ROOT / "schema/fix/fix44.txt")
+    assert table.tags == {int(field.get("number")) for field in standard.fields.values()}
+    for kind in ours.layouts:
+        assert shape(table.layouts[kind]) == shape(standard.layouts[kind]), kind
+    for tag, (name, kind, values) in table.fields.items():
+        assert standard.fields[name].attrib == {"number": str(tag), "name": name, "type": kind}
+        assert kind == "BOOLEAN" or set(values) == {value.get("enum") for value in standard.fields[name]}, name

@@ -16,7 +16,7 @@ import pytest
 import requests
 from cluster import MEMBERS, TIMEOUT_S
 from exchange import wait_until
-from fix_client import limit_order, unique_name
+from fix_client import FixClient, limit_order, unique_name
 from fix_exchange import FixCluster, FixClusters
 from rest import Rest, now_ms
 from stock_fix import DROP_COPY, ORDERS, StockClient, need
@@ -196,10 +196,16 @@ def test_a_healed_node_resends_reports_from_before_its_disk_was_lost(cluster):
             trading.check(absent)
 
 
-def test_cancel_on_disconnect_survives_a_crash_of_the_leader(cluster):
+def test_cancel_on_disconnect_and_order_states_survive_a_crash_of_the_leader(cluster):
     with connect("quickfixj", cluster, [ORDERS], settings="LogonTag=8013=Y") as client:
-        client.send("D", limit_order("resting", SELL, QUANTITY, PRICE))
+        client.send("D", limit_order("resting", SELL, "0.02", PRICE))
         order_id = client.expect("8", {150: 0})[37]
+        late = FixClient(cluster.await_order_port(), cluster.keys["taker"])
+        late.logon()
+        late.send("D", limit_order("filled", BUY, QUANTITY, PRICE))
+        late.send("F", {11: "late", 41: "filled", 55: "BTCUSDT"})
+        too_late = late.sync()[-1].check("9", {39: 2, 102: 0})
+        client.expect("8", {150: "F", 39: 1})
         leader = cluster.await_leader()
         cluster.kill(leader)
         taker = Rest(f"127.0.0.1:{cluster.http[cluster.await_leader()]}", cluster.keys["taker"])
@@ -207,6 +213,11 @@ def test_cancel_on_disconnect_survives_a_crash_of_the_leader(cluster):
         assert first["status"] == "EXPIRED"
         restart(cluster, leader)
         client.expect("8", {37: order_id, 150: 4, 43: "Y", 58: "DISCONNECT"})
+        with late:
+            late.connect(cluster.await_order_port())
+            late.logon()
+            late.send("2", {7: too_late.number, 16: too_late.number})
+            late.expect("9", {43: "Y", 37: too_late[37], 39: 2, 102: 0})
 
 
 def test_a_migration_cancels_orders_under_cancel_on_disconnect():
@@ -251,3 +262,8 @@ def test_a_migration_cancels_orders_unless_the_firm_has_sessions_on_all_clusters
                 return "cluster B" in local.expect("8", {150: 8})[58]
 
             wait_until(names_the_destination)
+            # The source knows how the first order ended, but not the second.
+            local.send("F", {11: "c", 41: "stays", 55: "BTCUSDT", 54: BUY})
+            local.expect("9", {39: 4, 102: 0})
+            source.send("F", {11: "c", 41: "moves", 55: "BTCUSDT", 54: SELL})
+            source.expect("j", {379: "c", 380: 2})

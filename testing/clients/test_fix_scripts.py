@@ -1,6 +1,6 @@
 """QuickFIX's session scripts for FIX 4.4, against durable sessions.
 
-LOCKSTEP_FIX_REAL_TIME=1 keeps each script's HeartBtInt, and adds the script that waits 35 s for heartbeats. That needs a machine that never stalls for 1 s."""
+LOCKSTEP_FIX_REAL_TIME=1 keeps each script's HeartBtInt, and adds the scripts that wait for heartbeats. That needs a machine that never stalls for 1 s."""
 
 import os
 
@@ -13,7 +13,7 @@ SCRIPTS = ROOT / os.environ.get("LOCKSTEP_SHARED_DIR", "../shared") / "data/fix/
 IS_REAL_TIME = os.environ.get("LOCKSTEP_FIX_REAL_TIME") == "1"
 # The exchange does not echo a SecurityDefinition, and does not route for third parties.
 UNSUPPORTED = {"21_RepeatingGroupSpecifierWithValueOfZero", "ReverseRoute", "ReverseRouteWithEmptyRoutingTags"}
-NAMES = sorted({path.stem for path in SCRIPTS.glob("*.def")} - UNSUPPORTED - (set() if IS_REAL_TIME else {"6_SendTestRequest"}))
+NAMES = sorted({path.stem for path in SCRIPTS.glob("*.def")} - UNSUPPORTED - (set() if IS_REAL_TIME else {"4a_NoDataSentDuringHeartBtInt", "6_SendTestRequest"}))
 
 pytestmark = pytest.mark.skipif(not NAMES, reason="the session scripts are not next to the checkout: ../shared/data/fix")
 

@@ -110,6 +110,15 @@ void SessionGenerator::MaybeAddClientId(Message& command) {
   for (const char letter : id) {
     command.push_back(static_cast<std::byte>(letter));
   }
+  if (random_.Chance(30)) {
+    const auto rarely = [&] {
+      return static_cast<std::uint8_t>(random_.Chance(25) ? Below(4) : 0);
+    };
+    const RestatedOrder stated{rarely(), rarely(), rarely(), rarely(), rarely(), -rarely()};
+    const auto bytes = std::as_bytes(std::span(&stated, 1));
+    command.push_back(static_cast<std::byte>(bytes.size()));
+    command.insert(command.end(), bytes.begin(), bytes.end());
+  }
 }
 
 Message SessionGenerator::RandomOpen(const model::SessionState& state) {

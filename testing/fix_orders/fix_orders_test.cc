@@ -141,6 +141,7 @@ class StandardOrders : public ::testing::Test {
   RequestContext context_{.reference = reference_};
   Message request_;
   OrderStep step_;
+  std::int64_t now_ns_ = kNsPerSecond;
 
  private:
   void ParseValid(MessageWriter& writer, Message& message) const {
@@ -192,7 +193,6 @@ class StandardOrders : public ::testing::Test {
   MessageWriter input_{Dialect::kStandard};
   MessageWriter output_{Dialect::kStandard};
   std::vector<std::string> received_;
-  std::int64_t now_ns_ = kNsPerSecond;
   std::uint32_t entries_ = 0;
   std::uint64_t connection_ = 0;
   std::uint64_t number_ = 0;
@@ -236,7 +236,6 @@ TEST_F(StandardOrders, AnInvalidOrderGetsOneRefusal) {
       {"D|11=a|55=X|54=2|40=1|38=1.50", "11=a|55=X|54=2|38=1.50|103=1|58=UNKNOWN_SYMBOL"},
       {"D|11=a|54=1|40=1", "55=[N/A]|103=1"},
       {"D|11=a|55=S|54=5|40=1|38=1", "54=5|103=11"},
-      {"D|11=open|55=S|54=1|40=2|38=1|44=1", "103=6"},
       {"D|11=a b|55=S|54=1|40=1|38=1", "11=a b|58=INVALID_CLIENT_ORDER_ID"},
       {order + "40=1", "103=13"},
       {order + "40=P|38=1", "103=11"},
@@ -282,6 +281,47 @@ TEST_F(StandardOrders, ARefusedReplaceReportsTheOrderAsOpen) {
     Request("G|11=b|41=a|55=S|" + fields, {"35=9|11=b|41=a|37=1-1|39=0|434=2|102=99"});
   }
   Request("G|11=used|41=a|55=S|54=1|40=2|44=9", {"35=9|39=0|102=6"});
+}
+
+TEST_F(StandardOrders, AReplaceMayRestateOnlyWhatIsTrue) {
+  OpenPosition();
+  Command("activate_rules rules=9 known_by_all=9");
+  TradeAt("symbol=1 price=100_00");
+  const struct {
+    std::string order, same, other, reason;
+  } cases[] = {
+      {"55=S|54=1|40=2|44=10", "18=6|111=1", "18=6|111=2", "INVALID_DISPLAY_QUANTITY"},
+      {"55=S|54=1|40=2|44=10", "18=1", "18=1 6", "INVALID_ORDER_TYPE"},
+      {"55=S|54=1|40=2|44=10", "25001=2", "25001=1", "INVALID_SELF_TRADE_PREVENTION"},
+      {"55=S|54=1|40=4|44=10", "99=101", "99=102", "INVALID_TRIGGER"},
+      {"55=S.P|54=2|40=2|44=101", "77=C", "77=O", "WRONG_HOLDING_SIDE"},
+      {"55=S.P|54=1|40=2|44=99", "77=O|59=1", "59=6|126=20300101-00:00:00",
+       "INVALID_TIME_IN_FORCE"},
+      {"55=S.P|54=1|40=2|44=99", "59=6|126=20300101-00:00:00", "59=1", "INVALID_TIME_IN_FORCE"}};
+  const std::string first(36, 'a');
+  const std::string second(36, 'b');
+  for (const auto& [order, same, other, reason] : cases) {
+    Request("D|38=4|11=" + first + "|" + order + "|" + same, {"150=0"});
+    const std::string ids = "11=" + second + "|41=" + first + "|";
+    Request("G|38=3|" + ids + order + "|" + other, {ids + "35=9|39=0|58=" + reason});
+    Request("G|38=3|" + ids + order + "|" + same, {ids + "150=5|38=3"});
+    Request("q|11=m|530=7", {"150=4", "533=1"});
+  }
+}
+
+TEST_F(StandardOrders, AContractOrderMayBeGoodTillDate) {
+  OpenPosition();
+  Command("activate_rules rules=9 known_by_all=9");
+  const std::string order = "D|11=a|54=1|40=2|38=1|44=99|55=";
+  const std::string date = "126=19700101-00:00:09.000";
+  for (const std::string& wrong : std::vector<std::string>{
+           "S|59=6|" + date, "S.P|59=6", "S.P|" + date, "S.P|59=6|126=19700101-00:00:08"}) {
+    Request(order + wrong, {"150=8|103=11"});
+  }
+  Request(order + "S.P|59=6|" + date, {"150=0|59=6|111=|" + date});
+  Request("H|11=a|55=S.P|54=1", {"39=0|59=6|111=|" + date});
+  now_ns_ = 10 * kNsPerSecond;
+  Command("tick", {"11=a|150=C|39=C"});
 }
 
 TEST_F(StandardOrders, CancelsAnOrderList) {
@@ -363,6 +403,8 @@ TEST_F(StandardOrders, NamesTheClusterOfASymbol) {
       PartitionState::Parts{.map = map, .nodes = {}, .info = {}}));
   Request("D|11=b|55=S|54=1|40=1|38=1",
           {"103=1|58=WRONG_CLUSTER: the symbol trades on cluster B at b1 [::1]"});
+  Request("F|11=c|41=b|55=S", {"35=j|372=F|379=c|380=2|45=6"});
+  Request("H|11=b|55=S|54=1", {"35=j|372=H|379=b|380=2"});
 }
 
 TEST_F(StandardOrders, AContractStopKeepsItsClientIdWhenItTriggers) {
@@ -399,7 +441,8 @@ TEST_F(StandardOrders, FieldsOfAnyLengthFitIntoAStep) {
       Request("D|40=2|77=C|38=" + one + "|44=" + one + rest, {"150=8|11=" + echo + "|44=" + one});
       Request("G|40=2|44=1|37=2-9|41=" + id + rest, {"35=9|11=" + echo + "|41=" + echo});
       Request("F|25015=" + id + "|41=" + id + rest, {"35=9|41=" + echo});
-      Request("H|790=" + id + rest, {"150=I|790=" + echo});
+      const bool is_refused = length > (symbol == id ? 64 : 36);
+      Request("H|790=" + id + rest, {(is_refused ? "35=j|379=" : "150=I|790=") + echo});
       Request("q|530=1" + rest, {"35=r|11=" + echo});
     }
   }

@@ -10,6 +10,7 @@
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/trailing_record.h"
 
 namespace lockstep::model {
 
@@ -26,7 +27,7 @@ std::string SessionNameOf(const SessionStep& step) {
   return name;
 }
 
-OrderSummary SummarizeOrder(const Order& order) {
+OrderSummary SummarizeOrder(const Order& order, std::uint32_t rules) {
   OrderSummary summary{
       .order_id = order.id,
       .price_ticks = order.price,
@@ -44,7 +45,28 @@ OrderSummary SummarizeOrder(const Order& order) {
       .reduce_only = static_cast<std::uint8_t>(order.in_contract && order.IsReducing()),
       .client_id_length = static_cast<std::uint8_t>(order.client_order_id.size())};
   order.client_order_id.copy(summary.client_id, sizeof(summary.client_id));
+  summary.SetExpiry(rules >= 9 ? order.expires_s : 0);
   return summary;
+}
+
+Reason CompareRestated(const RestatedOrder& stated, const Order& order) {
+  if (stated.type != 0 && stated.type != order.type) {
+    return INVALID_ORDER_TYPE;
+  }
+  if (stated.self_trade_prevention != 0 && stated.self_trade_prevention - 1 != order.stp) {
+    return INVALID_SELF_TRADE_PREVENTION;
+  }
+  if (stated.may_open != 0 && order.in_contract && order.IsReducing()) {
+    return WRONG_HOLDING_SIDE;
+  }
+  if (stated.display_lots != 0 && stated.display_lots != order.display) {
+    return INVALID_DISPLAY_QUANTITY;
+  }
+  if (stated.stop_price_ticks != 0 && stated.stop_price_ticks != order.trigger) {
+    return INVALID_TRIGGER;
+  }
+  const bool has_expiry = stated.expires_s == (order.expires_s == 0 ? -1 : order.expires_s);
+  return stated.expires_s == 0 || has_expiry ? NONE : INVALID_TIME_IN_FORCE;
 }
 
 template <class Detail>
@@ -203,7 +225,42 @@ const Order* DurableSessions::NamedOrder() {
              : engine_.LookUp(*symbol, codec.orderId(), codec.getOrigClientOrderIdAsString()).order;
 }
 
+const Order* DurableSessions::HolderOfClientId() {
+  if (engine_.rules_ < 9 ||
+      ReadMessageHeader(step_.payload).template_id != sbe::NewOrder::SBE_TEMPLATE_ID) {
+    return nullptr;
+  }
+  auto codec = Decode<sbe::NewOrder>(step_.payload);
+  Symbol* symbol = engine_.FindSymbol(codec.symbol());
+  return symbol == nullptr ? nullptr
+                           : engine_.LookUp(*symbol, 0, codec.getClientOrderIdAsString()).order;
+}
+
+bool DurableSessions::RejectsRestated(DurableSession& session) {
+  if (engine_.rules_ < 9 ||
+      ReadMessageHeader(step_.payload).template_id != sbe::ReplaceOrder::SBE_TEMPLATE_ID ||
+      TrailingField(step_.payload, 1).empty()) {
+    return false;
+  }
+  const Order* order = NamedOrder<sbe::ReplaceOrder>();
+  const Reason reason =
+      order == nullptr ? NONE
+                       : CompareRestated(TrailingRecord<RestatedOrder>(step_.payload, 2), *order);
+  if (reason == NONE) {
+    return false;
+  }
+  const OrderSummary summary = SummarizeOrder(*order, engine_.rules_);
+  Send(session, {.kind = SessionEventKind::REJECTED,
+                 .reason = static_cast<std::uint16_t>(reason),
+                 .note = step_.note,
+                 .detail = BytesOfDetail(summary)});
+  return true;
+}
+
 void DurableSessions::Execute(DurableSession& session) {
+  if (RejectsRestated(session)) {
+    return;
+  }
   if (engine_.rules_ >= 9 && (session.options & (1 | 2 | 8)) == (1 | 8)) {
     state_.placer = {.port = Placer::kDurable, .id = session.connection};
   }
@@ -214,8 +271,9 @@ void DurableSessions::Execute(DurableSession& session) {
     const Order* order = kind == sbe::CancelOrder::SBE_TEMPLATE_ID ? NamedOrder<sbe::CancelOrder>()
                          : kind == sbe::ReplaceOrder::SBE_TEMPLATE_ID
                              ? NamedOrder<sbe::ReplaceOrder>()
-                             : nullptr;
-    const OrderSummary summary = order == nullptr ? OrderSummary() : SummarizeOrder(*order);
+                             : HolderOfClientId();
+    const OrderSummary summary =
+        order == nullptr ? OrderSummary() : SummarizeOrder(*order, engine_.rules_);
     Send(session, {.kind = SessionEventKind::REJECTED,
                    .reason = static_cast<std::uint16_t>(outcome.reason),
                    .note = step_.note,
@@ -251,7 +309,7 @@ void DurableSessions::QueryOrders(DurableSession& session, std::uint64_t previou
     for (const auto& [id, order] : symbol.orders) {
       if (order.account == session.account &&
           (query.symbol() == 0 || query.symbol() == symbol_id) && (!is_single || &order == named)) {
-        found.push_back(SummarizeOrder(order));
+        found.push_back(SummarizeOrder(order, engine_.rules_));
       }
     }
   }

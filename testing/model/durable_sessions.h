@@ -37,6 +37,10 @@ class DurableSessions {
   // The open order that the step's payload names, or null.
   template <class Codec>
   const Order* NamedOrder();
+  // The open order that has the client id of the step's NewOrder, or null.
+  const Order* HolderOfClientId();
+  // Rejects a ReplaceOrder whose RestatedOrder is false.
+  bool RejectsRestated(DurableSession& session);
 
   void Refuse(Reason reason);
   // Gives the event the session's next number, and writes it.

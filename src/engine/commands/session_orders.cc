@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <string_view>
 
 #include "engine/checks/order_checks.h"
 #include "engine/events/reporter.h"
@@ -11,7 +12,9 @@
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
 #include "protocol/query_kind.h"
+#include "protocol/rules.h"
 #include "protocol/shape.h"
+#include "protocol/trailing_record.h"
 
 namespace lockstep {
 namespace {
@@ -52,8 +55,10 @@ RejectReason SessionOrders::Run(const TableKey& session, const SessionStep& step
     }
     case sbe::CancelOrder::sbeTemplateId():
       return orders_.CancelOrder(step.payload);
-    case sbe::ReplaceOrder::sbeTemplateId():
-      return orders_.ReplaceOrder(step.payload);
+    case sbe::ReplaceOrder::sbeTemplateId(): {
+      const RejectReason reason = CheckRestated(step.payload);
+      return reason != RejectReason::NONE ? reason : orders_.ReplaceOrder(step.payload);
+    }
     case sbe::CancelOrderList::sbeTemplateId():
       return orders_.CancelOrderList(step.payload);
     case sbe::CancelAll::sbeTemplateId(): {
@@ -84,12 +89,64 @@ OrderSlot SessionOrders::NamedBy(std::span<const std::byte> command) const {
       .slot;
 }
 
+OrderSlot SessionOrders::FindOpen(std::uint32_t symbol_id, std::uint64_t order_id,
+                                  std::string_view client_id) const {
+  OrderParties& parties = current_.parties;
+  parties.account = state_.accounts.Find(current_.context.account);
+  parties.symbol = state_.symbols.Find(symbol_id);
+  parties.pair = state_.orders.pairs.Find(parties.account, parties.symbol);
+  return FindOwnOrder(state_.orders, parties, order_id, client_id).slot;
+}
+
+OrderSlot SessionOrders::HolderOfClientId(std::span<const std::byte> new_order) const {
+  auto codec = Decode<sbe::NewOrder>(new_order);
+  return state_.rules() < kRulesOfOrderStates
+             ? kNoOrder
+             : FindOpen(codec.symbol(), 0, codec.getClientOrderIdAsStringView());
+}
+
+RejectReason SessionOrders::CheckRestated(std::span<const std::byte> replace) const {
+  if (state_.rules() < kRulesOfOrderStates || TrailingField(replace, 1).empty() ||
+      TrailingField(replace, 2).empty()) {
+    return RejectReason::NONE;
+  }
+  auto codec = Decode<sbe::ReplaceOrder>(replace);
+  const OrderSlot slot =
+      FindOpen(codec.symbol(), codec.orderId(), codec.getOrigClientOrderIdAsStringView());
+  if (slot == 0) {
+    return RejectReason::NONE;
+  }
+  const auto stated = TrailingRecord<RestatedOrder>(replace, 2);
+  const OrderSummary order = Summarize(slot);
+  const auto differs = [](std::int64_t said, std::int64_t is) { return said != 0 && said != is; };
+  if (differs(stated.type, order.type)) {
+    return RejectReason::INVALID_ORDER_TYPE;
+  }
+  if (differs(stated.self_trade_prevention, state_.orders[slot].self_trade_prevention + 1)) {
+    return RejectReason::INVALID_SELF_TRADE_PREVENTION;
+  }
+  if (stated.may_open != 0 && order.reduce_only != 0) {
+    return RejectReason::WRONG_HOLDING_SIDE;
+  }
+  if (differs(stated.display_lots, order.DisplayLots())) {
+    return RejectReason::INVALID_DISPLAY_QUANTITY;
+  }
+  if (differs(stated.stop_price_ticks, order.stop_price_ticks)) {
+    return RejectReason::INVALID_TRIGGER;
+  }
+  const std::int64_t expiry =
+      order.has_expiry != 0 ? order.ExpirySecond() : RestatedOrder::kNeverExpires;
+  return differs(stated.expires_s, expiry) ? RejectReason::INVALID_TIME_IN_FORCE
+                                           : RejectReason::NONE;
+}
+
 void SessionOrders::SendRejection(const TableKey& session, const SessionStep& step,
                                   RejectReason reason) const {
   const std::uint16_t command = current_.context.template_id;
   const OrderSlot named =
       command == sbe::CancelOrder::sbeTemplateId()    ? NamedBy<sbe::CancelOrder>(step.payload)
       : command == sbe::ReplaceOrder::sbeTemplateId() ? NamedBy<sbe::ReplaceOrder>(step.payload)
+      : command == sbe::NewOrder::sbeTemplateId()     ? HolderOfClientId(step.payload)
                                                       : kNoOrder;
   const OrderSummary summary = Summarize(named);
   reporter_.Send(session, {.kind = SessionEventKind::REJECTED,
@@ -186,6 +243,11 @@ OrderSummary SessionOrders::Summarize(OrderSlot slot) const {
                           .time_in_force = order.time_in_force,
                           .reduce_only = static_cast<std::uint8_t>(is_reducing),
                           .client_id_length = order.client_id_length};
+  if (symbol.is_contract && state_.rules() >= kRulesOfOrderStates) {
+    OrderAttributes reported;
+    perpetuals_.state().AddAttributes(slot, reported);
+    summary.SetExpiry(reported.expires_s);
+  }
   std::ranges::copy(order.ClientId(), summary.client_id);
   return summary;
 }

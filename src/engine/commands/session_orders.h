@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "engine/book/slots.h"
 #include "engine/commands/order_commands.h"
@@ -44,6 +46,12 @@ class SessionOrders {
   // The sender's open order that the command names. Requires the current command's parties.
   template <class Codec>
   [[nodiscard]] OrderSlot NamedBy(std::span<const std::byte> command) const;
+  // The sender's open order with these ids. Also sets the current command's parties.
+  [[nodiscard]] OrderSlot FindOpen(std::uint32_t symbol_id, std::uint64_t order_id,
+                                   std::string_view client_id) const;
+  [[nodiscard]] OrderSlot HolderOfClientId(std::span<const std::byte> new_order) const;
+  // Compares the RestatedOrder of a ReplaceOrder, if it has one, with the order.
+  [[nodiscard, gnu::noinline]] RejectReason CheckRestated(std::span<const std::byte> replace) const;
   // Visits the sender's pair in the current command's symbol, or in all if it names none.
   void ForEachPair(const auto& visit) const;
   [[nodiscard]] OrderSummary Summarize(OrderSlot slot) const;

@@ -70,6 +70,24 @@ bool IsTimestamp(std::string_view text) {
          time.PairAt(3) < 60 && time.PairAt(6) <= 60;
 }
 
+bool IsDateOnly(std::string_view text) {
+  return text.size() == kDateChars && DateDigits(text).AllBelowTen() &&
+         DateOf(DateDigits(text)).ok();
+}
+
+bool IsTimeOnly(std::string_view text) {
+  char stamp[kNanoChars + 1] = "19700101-";
+  constexpr std::size_t kStart = kDateChars + 1;
+  return IsTimestamp({stamp, kStart + text.copy(stamp + kStart, sizeof(stamp) - kStart)});
+}
+
+bool IsMonthYear(std::string_view text) {
+  char first_day[] = "YYYYMM01";
+  const std::string_view rest = text.substr(text.copy(first_day, kDateChars - 2));
+  const bool is_week = rest.size() == 2 && rest >= "w1" && rest <= "w5";
+  return IsDateOnly(rest.empty() || is_week ? first_day : text);
+}
+
 std::optional<std::int64_t> ParseTimestamp(std::string_view text) {
   if (!IsTimestamp(text)) {
     return std::nullopt;

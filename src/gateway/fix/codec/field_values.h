@@ -22,6 +22,10 @@ inline constexpr std::size_t kMicroChars = 24;   // .ssssss
 // or after 2200 is clamped, so that the difference of two times cannot overflow.
 [[nodiscard]] std::optional<std::int64_t> ParseTimestamp(std::string_view text);
 [[nodiscard]] bool IsTimestamp(std::string_view text);
+// The two halves of a timestamp, and FIX's month-year: YYYYMM, YYYYMMDD or YYYYMMwN.
+[[nodiscard]] bool IsDateOnly(std::string_view text);
+[[nodiscard]] bool IsTimeOnly(std::string_view text);
+[[nodiscard]] bool IsMonthYear(std::string_view text);
 
 // Writes YYYYMMDD-HH:MM:SS, which is kSecondChars bytes.
 void WriteSecond(char* out, std::uint64_t seconds_since_1970);

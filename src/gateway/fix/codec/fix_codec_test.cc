@@ -198,7 +198,21 @@ TEST(FixValidation, NamesTheReasonAndTheTag) {
       {Head("0") + "122=now|", {kIncorrectDataFormat, 122}},
       {order + "10=000|", {kTagOutOfOrder, 10}},
       {order + "0=1|", {kInvalidTagNumber, 0}},
-      {order + "110=1|", {kTagNotDefinedForMessage, 110}},
+      {order + "-1=1|", {kInvalidTagNumber, static_cast<Tag>(-1)}},
+      {order + "20=0|", {kInvalidTagNumber, 20}},
+      {order + "5000=1|", {kInvalidTagNumber, 5000}},
+      {order + "132=1|", {kTagNotDefinedForMessage, 132}},
+      {order + "8013=Y|", {kTagNotDefinedForMessage, 8013}},
+      {order + "167=COIN|", {kValueIncorrect, 167}},
+      {order + "75=20230229|", {kIncorrectDataFormat, 75}},
+      {order + "200=202401w6|", {kIncorrectDataFormat, 200}},
+      {order + "200=2024|", {kIncorrectDataFormat, 200}},
+      {order + "494=a|494=a|", {kTagRepeated, 494}},
+      {order + "453=1|448=a|802=2|523=b|", {kIncorrectGroupCount, 802}},
+      {order + "453=1|452=1|448=a|", {kGroupFieldsOutOfOrder, 452}},
+      {order + "93=1|89=a|55=S|", {kTagOutOfOrder, 55}},
+      {order + "89=a|", {kRequiredTagMissing, 93}},
+      {Head("0") + "627=2|628=a|", {kIncorrectGroupCount, 627}},
       {order + "55=|", {kTagWithoutValue, 55}},
       {order + "40=1|", {kTagRepeated, 40}},
       {order + "35=F|", {kTagRepeated, 35}},
@@ -221,7 +235,8 @@ TEST(FixValidation, NamesTheReasonAndTheTag) {
     EXPECT_EQ(Check(fields), expected) << fields;
   }
   for (const std::string& fields :
-       {order + "38=.5|44=-07.|59=0|18=6 G|", request + "267=0|", Head("d") + "320=a|"}) {
+       {order + "38=.5|44=-07.|59=0|18=6 G|", request + "267=0|", Head("d") + "320=a|",
+        order + "453=2|448=a|452=011|802=1|523=b|448=c|200=202401w5|350=3|351=a|b|93=2|89=|||"}) {
     EXPECT_FALSE(Check(fields)) << fields;
   }
 }

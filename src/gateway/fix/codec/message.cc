@@ -10,6 +10,7 @@
 
 #include "base/ascii.h"
 #include "gateway/fix/codec/bytes_in_word.h"
+#include "gateway/fix/codec/dictionary.h"
 #include "gateway/fix/codec/field_values.h"
 #include "gateway/fix/codec/framer.h"
 #include "gateway/fix/codec/tags.h"
@@ -27,12 +28,15 @@ bool ReadTag(const char* text, std::size_t& at, Tag& number) {
     at += 3;
     return true;
   }
+  const bool is_negative = text[at] == '-';
+  at += is_negative ? 1 : 0;
   const std::size_t start = at;
   for (; IsDigit(text[at]); ++at) {
     number = number * 10 + static_cast<Tag>(text[at] - '0');
   }
   const bool is_tag = at > start && at - start <= kMaxTagDigits && text[at] == '=';
   ++at;
+  number = is_negative ? -number : number;
   return is_tag;
 }
 
@@ -44,10 +48,11 @@ std::size_t FindSoh(const char* text, std::size_t at) {
   }
 }
 
-// A data field may contain a SOH. The tag of its length is one lower than its own.
+// A data field may contain a SOH.
 bool HoldsData(Tag number) {
-  return number >= tag::kSecureData && (number == tag::kSecureData || number == tag::kRawData ||
-                                        number == tag::kXmlData || number == tag::kEncodedText);
+  static constexpr StandardTags kDataTags{89,  91,  96,  213, 349, 351, 353, 355,
+                                          357, 359, 361, 363, 365, 446, 619, 622};
+  return number >= tag::kSignature && kDataTags.Has(number);
 }
 
 // The number of fields before the first field's tag comes again.
@@ -111,7 +116,8 @@ bool Message::Parse(std::string_view bytes) {
       return false;
     }
     std::size_t end = FindSoh(text, at);
-    if (HoldsData(number) && count > 0 && storage_[count - 1].tag == number - 1) [[unlikely]] {
+    if (HoldsData(number) && count > 0 && storage_[count - 1].tag == LengthTagOf(number))
+        [[unlikely]] {
       const auto length =
           static_cast<std::size_t>(ParseInt(ValueOf(storage_[count - 1])).value_or(0));
       if (length < trailer - at && text[at + length] == kSoh) {

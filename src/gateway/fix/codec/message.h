@@ -27,6 +27,11 @@ struct Field {
   std::uint16_t size;
 };
 
+// The tag of the field that precedes a data field and has its length.
+[[nodiscard]] constexpr Tag LengthTagOf(Tag data_tag) {
+  return data_tag == tag::kSignature ? tag::kSignatureLength : data_tag - 1;
+}
+
 class GroupEntries;
 
 // The fields of a message or of one group entry. A lookup finds the first field with the tag.

@@ -60,6 +60,7 @@ enum class MsgType : std::uint32_t {
   kLimitResponse = PackMsgType("XLR"),
 };
 
+// A negative number on the wire wraps around.
 using Tag = std::uint32_t;
 
 namespace tag {
@@ -77,6 +78,7 @@ inline constexpr Tag kEndSeqNo = 16;
 inline constexpr Tag kExecId = 17;
 inline constexpr Tag kExecInst = 18;
 inline constexpr Tag kHandlInst = 21;
+inline constexpr Tag kSecurityIdSource = 22;
 inline constexpr Tag kLastPx = 31;
 inline constexpr Tag kLastQty = 32;
 inline constexpr Tag kMsgSeqNum = 34;
@@ -90,6 +92,7 @@ inline constexpr Tag kOrigClOrdId = 41;
 inline constexpr Tag kPossDupFlag = 43;
 inline constexpr Tag kPrice = 44;
 inline constexpr Tag kRefSeqNum = 45;
+inline constexpr Tag kSecurityId = 48;
 inline constexpr Tag kSenderCompId = 49;
 inline constexpr Tag kSenderSubId = 50;
 inline constexpr Tag kSendingTime = 52;
@@ -120,6 +123,7 @@ inline constexpr Tag kMinQty = 110;
 inline constexpr Tag kMaxFloor = 111;
 inline constexpr Tag kTestReqId = 112;
 inline constexpr Tag kOnBehalfOfCompId = 115;
+inline constexpr Tag kSettlCurrency = 120;
 inline constexpr Tag kOrigSendingTime = 122;
 inline constexpr Tag kGapFillFlag = 123;
 inline constexpr Tag kExpireTime = 126;

@@ -1,6 +1,7 @@
 #include "gateway/fix/codec/validation.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <cstddef>
 #include <cstdint>
@@ -71,14 +72,23 @@ bool HasFormat(FieldFormat format, std::string_view value) {
       return IsDecimalText(value);
     case FieldFormat::kTimestamp:
       return IsTimestamp(value);
+    case FieldFormat::kDate:
+      return IsDateOnly(value);
+    case FieldFormat::kTime:
+      return IsTimeOnly(value);
+    case FieldFormat::kMonth:
+      return IsMonthYear(value);
     default:
       return true;
   }
 }
 
-bool HasListedValue(const FieldRule& rule, std::string_view value) {
+bool HasListedValue(const FieldRule& rule, std::string_view value, Dialect dialect) {
   if (rule.format == FieldFormat::kChar) {
     return IsListed(rule.values, value[0]);
+  }
+  if (rule.format == FieldFormat::kInt && dialect == Dialect::kStandard) {
+    value.remove_prefix(std::min(value.find_first_not_of('0'), value.size() - 1));
   }
   if (rule.format != FieldFormat::kCharList) {
     return IsListed(rule.values, value);
@@ -106,17 +116,18 @@ bool ListsInGroup(const FieldLayout& layout, Tag number) {
 // the CheckSum, so the last field ends each loop.
 class MessageCheck {
  public:
-  explicit MessageCheck(const Message& message)
-      : message_(message), next_(&message.fields()[kLeadingFields]) {}
+  MessageCheck(const Message& message, Dialect dialect)
+      : message_(message), dialect_(dialect), next_(&message.fields()[kLeadingFields]) {}
 
-  bool Passes(const FixDictionary& dictionary) {
+  bool Passes() {
+    const FixDictionary& dictionary = DictionaryOf(dialect_);
     const FieldLayout& header = *dictionary.header;
     const FieldLayout* body = dictionary.body_of(message_.type());
     if (body == nullptr && !IsListed(dictionary.types, message_.Text(tag::kMsgType))) {
       return Fail(kInvalidMsgType, 0);
     }
-    std::uint64_t in_header = 0;
-    std::uint64_t in_body = 0;
+    RuleSet in_header{};
+    RuleSet in_body{};
     if (!ReadFields(header, in_header)) {
       return false;
     }
@@ -126,8 +137,8 @@ class MessageCheck {
     if (!ReadFields(*body, in_body)) {
       return false;
     }
-    if (next_ != &message_.fields().back()) {
-      return Fail(WhyMisplaced(header, *body), next_->tag);
+    if (next_ != &message_.fields().back() && !ReadTrailer(dictionary, *body)) {
+      return false;
     }
     return HasRequired(header, in_header) && HasRequired(*body, in_body);
   }
@@ -136,15 +147,16 @@ class MessageCheck {
 
  private:
   using enum SessionRejectReason;
+  using RuleSet = std::array<std::uint64_t, FieldLayout::kMaxRules / 64 + 1>;
 
   // Reads up to a field that the layout lacks, or that is in the set `seen` already.
-  bool ReadFields(const FieldLayout& layout, std::uint64_t& seen) {
+  bool ReadFields(const FieldLayout& layout, RuleSet& seen) {
     for (;;) {
       const std::size_t index = layout.IndexOf(next_->tag);
-      if (index == FieldLayout::kNotListed || (seen >> index & 1) != 0) {
+      if (index == FieldLayout::kNotListed || (seen[index / 64] >> index % 64 & 1) != 0) {
         return true;
       }
-      seen |= std::uint64_t{1} << index;
+      seen[index / 64] |= std::uint64_t{1} << index % 64;
       const FieldRule& rule = layout.rules()[index];
       const std::string_view value = message_.ValueOf(*next_++);
       if (value.empty()) {
@@ -153,10 +165,10 @@ class MessageCheck {
       if (!HasFormat(rule.format, value)) {
         return Fail(kIncorrectDataFormat, rule.tag);
       }
-      if (!rule.values.empty() && !HasListedValue(rule, value)) {
+      if (!rule.values.empty() && !HasListedValue(rule, value, dialect_)) {
         return Fail(kValueIncorrect, rule.tag);
       }
-      if ((rule.format == FieldFormat::kData && !HasLength(rule.tag - 1, value)) ||
+      if ((rule.format == FieldFormat::kData && !HasLength(LengthTagOf(rule.tag), value)) ||
           (rule.group != nullptr && !ReadGroup(rule, value))) {
         return false;
       }
@@ -170,7 +182,7 @@ class MessageCheck {
       if (next_->tag != entry.rules()[0].tag) {
         return Fail(kGroupFieldsOutOfOrder, next_->tag);
       }
-      std::uint64_t seen = 0;
+      RuleSet seen{};
       if (!ReadFields(entry, seen) || !HasRequired(entry, seen)) {
         return false;
       }
@@ -178,13 +190,22 @@ class MessageCheck {
     return ParseInt(count) == entries || Fail(kIncorrectGroupCount, rule.tag);
   }
 
+  [[gnu::cold]] bool ReadTrailer(const FixDictionary& dictionary, const FieldLayout& body) {
+    RuleSet seen{};
+    if (dictionary.trailer != nullptr && !ReadFields(*dictionary.trailer, seen)) {
+      return false;
+    }
+    return next_ == &message_.fields().back() ||
+           Fail(WhyMisplaced(*dictionary.header, body), next_->tag);
+  }
+
   [[gnu::cold]] bool HasLength(Tag length_tag, std::string_view data) {
     return message_.Int(length_tag) == static_cast<std::int64_t>(data.size()) ||
            Fail(message_.Has(length_tag) ? kValueIncorrect : kRequiredTagMissing, length_tag);
   }
 
-  bool HasRequired(const FieldLayout& layout, std::uint64_t seen) {
-    const std::uint64_t missing = layout.required() & ~seen;
+  bool HasRequired(const FieldLayout& layout, const RuleSet& seen) {
+    const std::uint64_t missing = layout.required() & ~seen[0];
     return missing == 0 ||
            Fail(kRequiredTagMissing,
                 layout.rules()[static_cast<std::size_t>(std::countr_zero(missing))].tag);
@@ -193,16 +214,18 @@ class MessageCheck {
   [[nodiscard]] SessionRejectReason WhyMisplaced(const FieldLayout& header,
                                                  const FieldLayout& body) const {
     const Tag number = next_->tag;
-    if (ListsInGroup(body, number)) {
+    if (ListsInGroup(header, number) || ListsInGroup(body, number)) {
       return kGroupFieldsOutOfOrder;
     }
     if (std::ranges::find(message_.fields().data(), next_, number, &Field::tag) != next_) {
       return kTagRepeated;
     }
-    if (Lists(header, number) || number == tag::kCheckSum) {
+    if (Lists(header, number) || Lists(body, number) || number == tag::kCheckSum) {
       return kTagOutOfOrder;
     }
-    return number == 0 ? kInvalidTagNumber : kTagNotDefinedForMessage;
+    const bool is_tag = dialect_ == Dialect::kStandard ? IsDefinedTag(number)
+                                                       : static_cast<std::int32_t>(number) > 0;
+    return is_tag ? kTagNotDefinedForMessage : kInvalidTagNumber;
   }
 
   bool Fail(SessionRejectReason reason, Tag number) {
@@ -211,6 +234,7 @@ class MessageCheck {
   }
 
   const Message& message_;
+  const Dialect dialect_;
   const Field* next_;
   Violation violation_;
 };
@@ -221,8 +245,8 @@ std::optional<Violation> Validate(const Message& message, Dialect dialect) {
   if (message.fields().empty()) {
     return Violation{};
   }
-  MessageCheck check(message);
-  if (check.Passes(DictionaryOf(dialect))) {
+  MessageCheck check(message, dialect);
+  if (check.Passes()) {
     return std::nullopt;
   }
   return check.violation();

@@ -1,5 +1,5 @@
 // Checks a message against its dialect's dictionary in schema/fix: known and required tags,
-// repeats, header before body, formats, values and group counts. The session checks the values of
+// repeats, the order of header, body and trailer, formats, values and group counts. The session checks the values of
 // BeginString, the CompIDs, MsgSeqNum and SendingTime, and whether it serves the type.
 //
 // Threads: any. Nothing allocates.

@@ -226,6 +226,7 @@ void DurableSession::OnLookupEnded() {
 }
 
 void DurableSession::OnTick() {
+  outbound_.OnTick();
   orders_.OnTick();
   CatchUp();
   if (is_disconnected_) {

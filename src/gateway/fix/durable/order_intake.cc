@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <string>
 #include <utility>
 
 #include "base/assert.h"
@@ -18,7 +17,9 @@
 #include "gateway/fix/durable/step_submitter.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/fix_session.h"
+#include "gateway/fix/standard/order_lookup.h"
 #include "gateway/fix/standard/order_requests.h"
+#include "gateway/fix/standard/request_note.h"
 #include "gateway/shares/customer_share.h"
 #include "gateway/shares/demand.h"
 #include "history/api/history.h"
@@ -34,6 +35,14 @@ struct OrderLookup {
   std::optional<StoredOrder> order;
   bool is_complete = false;
 };
+
+// A replace that keeps its order's ClOrdID cannot be recognised, but repeating it changes nothing.
+bool MayBeRepeated(const Message& request) {
+  return request.Flag(tag::kPossResend) &&
+         (request.type() == MsgType::kNewOrderSingle ||
+          (request.type() == MsgType::kOrderCancelReplaceRequest &&
+           request.Text(tag::kClOrdId) != request.Text(tag::kOrigClOrdId)));
+}
 
 bool HasRefusal(const SessionWindow& window, const Message& order) {
   for (std::size_t i = 0; i < window.size(); ++i) {
@@ -61,7 +70,9 @@ void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_sta
   RequestContext translation{.reference = context_.services.reference,
                              .partition = context_.services.partition,
                              .is_drop_copy = context_.logon.is_drop_copy,
-                             .is_stale = is_stale};
+                             .is_stale = is_stale,
+                             .account = context_.logon.account,
+                             .chains = &chains_};
   if (context_.logon.only_cancels) {
     translation.why_only_cancels = "NOT_PERMITTED: only cancels while the Auth service is down";
   }
@@ -73,14 +84,14 @@ void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_sta
   }
   const MsgType type = request.type();
   if (CustomerShares* const shares = context_.services.shares;
-      shares != nullptr && type == MsgType::kNewOrderSingle && step_.kind() == StepKind::EXECUTE &&
+      shares != nullptr && type == MsgType::kNewOrderSingle && !step_.is_refused &&
       shares->Of(context_.logon.account)
           .orders()
           .Take(1, ClaimsToClose(step_.payload()), context_.services.wall_ns)) {
     translation.is_over_limit = true;
     TranslateRequest(request, translation, step_);
   }
-  if (type == MsgType::kNewOrderSingle && request.Flag(tag::kPossResend)) {
+  if (MayBeRepeated(request)) {
     steps_.Submit({.kind = StepKind::BARRIER});
     AwaitEngine(request);
   } else if (type == MsgType::kOrderStatusRequest && step_.kind() == StepKind::EXECUTE) {
@@ -153,20 +164,22 @@ void OrderIntake::FindEndedOrder() {
     }
     if (found.order && !found.order->is_open) {
       AnswerFromHistory(*found.order, step_);
+    } else if (found.order && found.order->order_id != step_.order_id) {
+      // The order is open under another id, and may end before the engine gets this step.
+      AskByOrderId(found.order->order_id, step_);
+      awaited_ = Awaited::kEngine;
+      return SubmitStep(kStepOnlyIfOpen);
     }
     Proceed();
   });
   if (context_.services.history == nullptr) {
     return done(OrderLookup{.order = std::nullopt, .is_complete = true});
   }
-  context_.services.history->AskForOrders(
-      lookup_position_,
-      [done, account = context_.logon.account, symbol = step_.symbol, id = step_.order_id,
-       client_id = std::string(request_.Text(tag::kClOrdId))](const HistoryView& view) {
-        done(OrderLookup{.order = id.IsNone() ? view.OrderByClientId(account, symbol, client_id)
-                                              : view.Order(account, symbol, id),
-                         .is_complete = view.status().ok()});
-      });
+  OrderName name(context_.logon.account, *DecodeRequestNote(step_.note()));
+  name.order_id = step_.order_id;
+  context_.services.history->AskForOrders(lookup_position_, [done, name](const HistoryView& view) {
+    done(OrderLookup{.order = FindNamedOrder(view, name), .is_complete = view.status().ok()});
+  });
 }
 
 void OrderIntake::FindEarlierOrder(const SessionWindowQuery& recent) {

@@ -1,7 +1,7 @@
 // Submits the step of each order request. Three requests hold up the session's later input:
 // - An OrderStatusRequest asks the engine first, and history if the order is not open. In that
 //   order, a fill between the two cannot make the status wrong.
-// - A NewOrderSingle with PossResend waits for the session's earlier steps and for history. It is
+// - A new order or a replace with PossResend waits for the session's earlier steps and for history. It is
 //   ignored if its ClOrdID belongs to an order of the symbol, or was recently refused.
 // - An OrderMassStatusRequest waits for its reports, whose count then delays the next such request.
 //
@@ -20,6 +20,7 @@
 #include "gateway/fix/durable/step_submitter.h"
 #include "gateway/fix/session/fix_session.h"
 #include "gateway/fix/standard/order_requests.h"
+#include "gateway/fix/standard/request_chains.h"
 #include "history/api/session_messages.h"
 #include "protocol/sessions.h"
 
@@ -67,6 +68,7 @@ class OrderIntake {
   Awaited awaited_ = Awaited::kNothing;
   std::uint64_t number_ = 0;
   OrderStep step_;
+  RequestChains chains_;
   std::int64_t next_mass_status_ns_ = 0;
 
   std::int64_t lookup_position_ = 0;

@@ -46,6 +46,7 @@ void OutboundStream::Disconnect() {
 void OutboundStream::DropResends(Mode next_mode) {
   mode_ = next_mode;
   read_.Cancel();
+  states_.Cancel();
   held_.clear();
   held_bytes_ = pending_resends_ = 0;
 }
@@ -53,9 +54,12 @@ void OutboundStream::DropResends(Mode next_mode) {
 // ---- live messages ----
 
 void OutboundStream::OnEvent(std::span<const std::byte> event) {
-  if (mode_ == Mode::kLive) {
+  if (mode_ == Mode::kLive && !states_.Lacks(event, /*is_live=*/true)) {
     WriteLive(event);
-  } else if (mode_ == Mode::kResending) {
+  } else if (mode_ == Mode::kLive) {
+    Hold(event);
+    AwaitState();
+  } else if (mode_ == Mode::kResending || mode_ == Mode::kAwaitingState) {
     Hold(event);
   } else if (mode_ == Mode::kOnlyLogout && HasTemplate<sbe::SessionEvent>(event)) {
     const SessionEvent decoded = DecodeSessionEvent(event);
@@ -80,6 +84,35 @@ void OutboundStream::Hold(std::span<const std::byte> event) {
     Count(context_.services.counters.slow_consumers);
     Disconnect();
   }
+}
+
+void OutboundStream::WriteHeld() {
+  while (mode_ == Mode::kLive && !held_.empty()) {
+    if (states_.Lacks(held_.front(), /*is_live=*/true)) {
+      return AwaitState();
+    }
+    const std::vector<std::byte> event = std::move(held_.front());
+    held_.pop_front();
+    held_bytes_ -= event.size();
+    WriteLive(event);
+  }
+}
+
+void OutboundStream::AwaitState() {
+  if (mode_ != Mode::kLive) {
+    return;
+  }
+  mode_ = Mode::kAwaitingState;
+  // One read serves the next refusals too.
+  for (std::size_t i = 1; i < std::min(held_.size(), OrderStates::kMaxStatesPerRead); ++i) {
+    states_.Lacks(held_[i], /*is_live=*/true);
+  }
+  states_.Read([this] {
+    context_.services.ReadClock();
+    mode_ = Mode::kLive;
+    WriteHeld();
+    context_.transport.Flush();
+  });
 }
 
 void OutboundStream::WriteLive(std::span<const std::byte> event) {
@@ -152,6 +185,9 @@ void OutboundStream::OnWindow(const Result<SessionWindow>& window) {
   if (!window) {
     return FailResend(window.error());
   }
+  if (AwaitStates(*window)) {
+    return;
+  }
   unread_.first += window->size();
   const bool has_more = unread_.first <= unread_.last;
   if (has_more && context_.transport.output().size() < unread_.max_bytes) {
@@ -165,6 +201,21 @@ void OutboundStream::OnWindow(const Result<SessionWindow>& window) {
   if (!has_more && mode_ == Mode::kResending) {
     FinishResend();
   }
+}
+
+bool OutboundStream::AwaitStates(const SessionWindow& window) {
+  bool must_wait = false;
+  for (std::size_t i = 0; i < window.size(); ++i) {
+    must_wait |= states_.Lacks(window[i], /*is_live=*/false);
+  }
+  if (must_wait) {
+    states_.Read([this, kept = Result<SessionWindow>(window)] {
+      context_.services.ReadClock();
+      OnWindow(kept);
+      context_.transport.Flush();
+    });
+  }
+  return must_wait;
 }
 
 void OutboundStream::WriteAgain(std::span<const std::byte> event) {
@@ -190,12 +241,7 @@ void OutboundStream::FinishResend() {
   gap_start_ = next_ = next_live_;
   mode_ = Mode::kLive;
   --pending_resends_;
-  while (mode_ == Mode::kLive && !held_.empty()) {
-    const std::vector<std::byte> event = std::move(held_.front());
-    held_.pop_front();
-    held_bytes_ -= event.size();
-    WriteLive(event);
-  }
+  WriteHeld();
 }
 
 // Some clients count any Logout as the message that they expect. So they get one only if that
@@ -220,15 +266,18 @@ void OutboundStream::WriteAccountEvent(std::span<const std::byte> event, std::in
     ++next_;
     return;
   }
+  if (original_ns == 0) {
+    states_.OnReport(event);
+  }
   FillGap();
   FinishMessage(WriteExecutionReport(event, context_.services.reference, writer_), original_ns);
 }
 
 void OutboundStream::WriteSessionEvent(const SessionEvent& event, std::int64_t original_ns) {
   FillGap();
-  FinishMessage(IsOrderMessage(event)
-                    ? WriteOrderMessage(event, context_.services.reference, writer_)
-                    : WriteSessionNote(DecodeSessionNote(event.note), writer_),
+  FinishMessage(IsOrderMessage(event) ? WriteOrderMessage(event, context_.services.reference,
+                                                          writer_, states_.Take(event))
+                                      : WriteSessionNote(DecodeSessionNote(event.note), writer_),
                 original_ns);
 }
 

@@ -2,8 +2,9 @@
 //
 // A resend starts at its BARRIER's place among the events, and covers no later number. Later events
 // wait until it has ended, and so does the BARRIER of another resend.
+// Later events also wait while history looks up the order of an OrderCancelReject.
 // If a message cannot be written, the connection closes. The stream never fills a gap over a report.
-// Cost: no allocation outside a resend.
+// Cost: no allocation unless events wait.
 // Threads: the loop thread.
 #pragma once
 
@@ -16,6 +17,7 @@
 #include "base/status.h"
 #include "gateway/fix/codec/message_writer.h"
 #include "gateway/fix/codec/tags.h"
+#include "gateway/fix/durable/order_states.h"
 #include "gateway/fix/durable/pending_read.h"
 #include "gateway/fix/durable/session_note.h"
 #include "gateway/fix/durable/step_submitter.h"
@@ -41,6 +43,7 @@ class OutboundStream {
   // Includes the resend that is running.
   [[nodiscard]] std::size_t pending_resends() const { return pending_resends_; }
   void OnDrained();
+  void OnTick() { states_.OnTick(); }
 
   // Closes the connection, and ignores all further events.
   void Disconnect();
@@ -48,6 +51,7 @@ class OutboundStream {
  private:
   enum class Mode : std::uint8_t {
     kLive,
+    kAwaitingState,  // of the order of the first held event
     kResending,
     kOnlyLogout,  // history has lost a message, so later ones would be out of order
     kDisconnected,
@@ -55,12 +59,16 @@ class OutboundStream {
 
   void DropResends(Mode next_mode);
   void Hold(std::span<const std::byte> event);
+  void WriteHeld();
+  void AwaitState();
   void WriteLive(std::span<const std::byte> event);
   void WriteLive(const SessionEvent& event);
 
   void StartResend(const SessionEvent& barrier, const SessionNote& range);
   void ReadWindow();
   void OnWindow(const Result<SessionWindow>& window);
+  // Returns true if the window must wait for history, which then calls OnWindow again.
+  bool AwaitStates(const SessionWindow& window);
   void WriteAgain(std::span<const std::byte> event);
   void FinishResend();
   void FailResend(const Status& status);
@@ -87,6 +95,7 @@ class OutboundStream {
   std::int64_t resend_position_ = 0;
   std::uint64_t next_live_ = 0;
   PendingRead read_;
+  OrderStates states_{context_.services};
   std::deque<std::vector<std::byte>> held_;
   std::size_t held_bytes_ = 0;
 };

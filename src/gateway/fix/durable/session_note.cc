@@ -27,8 +27,8 @@ static_assert(sizeof(NoteHead) == 19);
 
 void WriteRejectNote(const SessionNote& note, MessageWriter& writer) {
   writer.Begin(MsgType::kReject).Int(tag::kRefSeqNum, note.number);
-  if (note.value != 0) {
-    writer.Int(tag::kRefTagId, note.value);
+  if (note.value != 0 || note.code == static_cast<int>(SessionRejectReason::kInvalidTagNumber)) {
+    writer.Int(tag::kRefTagId, static_cast<std::int32_t>(note.value));
   }
   writer.Text(tag::kRefMsgType, note.id).Int(tag::kSessionRejectReason, note.code);
   writer.Text(tag::kText, TextOf(static_cast<SessionRejectReason>(note.code)));

@@ -18,6 +18,7 @@
 #include "gateway/fix/codec/validation.h"
 #include "gateway/fix/market/market_hub.h"
 #include "gateway/fix/market/market_request.h"
+#include "gateway/fix/market/market_tags.h"
 #include "gateway/fix/market/market_view.h"
 #include "gateway/fix/market/security_list.h"
 #include "gateway/fix/market/state_messages.h"
@@ -76,6 +77,11 @@ class MarketSession final : public PlainSession {
   using Requests = std::map<MarketRequestId, std::vector<Subscription>>;
 
   Intake OnRequest(const Message& message) override {
+    if (WriteTagRefusal(writer(), message, services().reference)) {
+      Count(services().counters.messages_refused);
+      Send();
+      return Intake::kTaken;
+    }
     if (message.type() == MsgType::kSecurityListRequest) {
       return OnListRequest(message);
     }

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "gateway/fix/codec/instrument_tags.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
 #include "gateway/fix/codec/tags.h"
@@ -76,7 +77,7 @@ void WriteSecurity(MessageWriter& writer, const SymbolInfo& symbol) {
   const std::int64_t step_ticks = PublishedMin(filters.tick_multiple);
   writer.Text(tag::kSymbol, symbol.name);
   if (writer.dialect() == Dialect::kStandard) {
-    writer.Text(tag::kSecurityType, symbol.perpetual ? "FUT" : "FOR")
+    writer.Text(tag::kSecurityType, SecurityTypeOf(symbol))
         .Text(tag::kCurrency, symbol.quote.name)
         .Decimal(tag::kRoundLot, step_lots, symbol.quantity_scale)
         .Decimal(tag::kMinTradeVol, min_lots, symbol.quantity_scale)

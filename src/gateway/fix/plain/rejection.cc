@@ -1,5 +1,7 @@
 #include "gateway/fix/plain/rejection.h"
 
+#include <cstdint>
+
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
 #include "gateway/fix/codec/tags.h"
@@ -49,8 +51,8 @@ void WriteRejection(MessageWriter& writer, const Fields& rejected, const Rejecti
   if (const auto number = rejected.Int(tag::kMsgSeqNum)) {
     writer.Int(tag::kRefSeqNum, *number);
   }
-  if (rejection.tag != 0) {
-    writer.Int(tag::kRefTagId, rejection.tag);
+  if (rejection.tag != 0 || rejection.reason == SessionRejectReason::kInvalidTagNumber) {
+    writer.Int(tag::kRefTagId, static_cast<std::int32_t>(rejection.tag));
   }
   writer.Text(tag::kRefMsgType, rejected.Text(tag::kMsgType))
       .Int(tag::kSessionRejectReason, CodeOf(rejection.reason, writer.dialect()));

@@ -17,6 +17,7 @@
 #include "base/counter.h"
 #include "base/logging.h"
 #include "base/time_units.h"
+#include "gateway/fix/codec/extra_tags.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
 #include "gateway/fix/codec/tags.h"
@@ -88,6 +89,11 @@ Verdict CheckLogonHeader(const Message& message, const Logon& logon, const Servi
   if (const auto violation = Validate(message, logon.dialect)) {
     return Malformed(std::string(TextOf(violation->reason)) + " (" +
                      std::to_string(violation->tag) + ").");
+  }
+  if (logon.dialect == Dialect::kStandard) {
+    if (const std::string why = WhyUnsupported(message); !why.empty()) {
+      return Malformed(why + ".");
+    }
   }
   if (!IsCompId(logon.client_comp_id, logon.dialect)) {
     return Malformed(logon.dialect == Dialect::kBinance

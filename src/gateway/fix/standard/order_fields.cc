@@ -68,8 +68,8 @@ char OrdStatusOf(std::uint8_t status) {
   }
 }
 
-void WriteOrderFields(const OrderSummary& order, const SymbolInfo& symbol, MessageWriter& writer,
-                      std::int64_t expires_s) {
+void WriteOrderFields(const OrderSummary& order, const SymbolInfo& symbol, MessageWriter& writer) {
+  const std::int64_t expires_s = order.ExpirySecond();
   writer.IdPair(tag::kOrderId, order.symbol, order.order_id)
       .Char(tag::kOrdStatus, OrdStatusOf(order.status))
       .Text(tag::kSymbol, symbol.name)
@@ -88,7 +88,7 @@ void WriteOrderFields(const OrderSummary& order, const SymbolInfo& symbol, Messa
   if (order.stop_price_ticks != 0) {
     writer.Decimal(tag::kStopPx, order.stop_price_ticks, symbol.price_scale);
   }
-  if (order.display_lots != 0) {
+  if (order.DisplayLots() != 0) {
     writer.Decimal(tag::kMaxFloor, order.display_lots, symbol.quantity_scale);
   }
   if (order.type == sbe::OrderType::LIMIT_MAKER) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "gateway/fix/codec/message_writer.h"
+#include "lockstep_sbe/OrderStatus.h"
 #include "protocol/reference_data.h"
 #include "protocol/sessions.h"
 
@@ -13,11 +14,13 @@ namespace lockstep::fix::standard {
 
 // `status` is the schema's OrderStatus.
 [[nodiscard]] char OrdStatusOf(std::uint8_t status);
+[[nodiscard]] constexpr bool IsEndedStatus(std::uint8_t status) {
+  return status == sbe::OrderStatus::FILLED || status == sbe::OrderStatus::CANCELED ||
+         status == sbe::OrderStatus::EXPIRED || status == sbe::OrderStatus::EXPIRED_IN_MATCH;
+}
 
-// Writes the order's id, status, parameters and totals, but not its client id. `expires_s` is the
-// Unix time at which a good-till-date order expires.
-void WriteOrderFields(const OrderSummary& order, const SymbolInfo& symbol, MessageWriter& writer,
-                      std::int64_t expires_s = 0);
+// Writes the order's id, status, parameters and totals, but not its client id.
+void WriteOrderFields(const OrderSummary& order, const SymbolInfo& symbol, MessageWriter& writer);
 
 // Writes quote / lots, rounded to ten decimals, or 0 without lots.
 void WriteAveragePrice(TagText field, std::int64_t quote, std::int64_t lots,

@@ -71,6 +71,7 @@ OrderSummary SummaryOfReport(sbe::ExecutionReport& report, const OrderAttributes
                      .type = report.orderTypeRaw(),
                      .time_in_force = report.timeInForceRaw(),
                      .reduce_only = attributes.reduce_only};
+  order.SetExpiry(attributes.expires_s);
   if (HandsOverToNewOrder(report)) {
     order.status = sbe::OrderStatus::NEW;
     order.leaves_lots = order.quantity_lots;
@@ -135,7 +136,7 @@ void WriteReport(sbe::ExecutionReport& report, const SymbolInfo& symbol, Message
   writer.IdPair(tag::kExecId, symbol.id.value(), report.executionId())
       .Char(tag::kExecType, exec_type)
       .Time(tag::kTransactTime, report.header().timestampNs());
-  WriteOrderFields(SummaryOfReport(report, attributes), symbol, writer, attributes.expires_s);
+  WriteOrderFields(SummaryOfReport(report, attributes), symbol, writer);
   if (report.quoteQuantity() != 0) {
     writer.Decimal(tag::kCashOrderQty, report.quoteQuantity(), symbol.quote.scale);
   }

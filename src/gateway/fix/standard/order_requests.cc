@@ -12,6 +12,8 @@
 #include "base/strong_id.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/tags.h"
+#include "gateway/fix/standard/order_values.h"
+#include "gateway/fix/standard/request_chains.h"
 #include "gateway/fix/standard/request_note.h"
 #include "gateway/fix/standard/request_reader.h"
 #include "history/api/history.h"
@@ -24,6 +26,8 @@
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
+#include "protocol/reference_data.h"
+#include "protocol/rules.h"
 #include "protocol/sessions.h"
 
 namespace lockstep::fix {
@@ -49,6 +53,30 @@ std::string_view EchoedAmount(const Message& request, Tag amount_tag) {
   return text.size() <= kMaxEchoedAmountBytes ? text : std::string_view();
 }
 
+template <class Codec>
+Codec BeginPayload(OrderStep& step) {
+  std::memset(step.payload_bytes.data(), 0, kMessageHeaderBytes + Codec::sbeBlockLength());
+  return Encode<Codec>(step.payload_bytes.data(), step.payload_bytes.size());
+}
+
+// The order id decides, because the client may have missed a change of the client id.
+void WriteOrderQuery(std::uint32_t symbol, const NamedOrder& order, OrderStep& step) {
+  auto query = BeginPayload<sbe::Query>(step);
+  query.kind(static_cast<std::uint8_t>(QueryKind::kOrder)).symbol(symbol).orderId(order.order_id);
+  query.putOrigClientOrderId(order.order_id == 0 ? order.client_id : std::string_view());
+  step.payload_size = kMessageHeaderBytes + query.encodedLength();
+}
+
+// Leaves out the record's trailing zeros, which makes room for the note.
+void AppendRestated(const RestatedOrder& restated, OrderStep& step) {
+  const std::string_view bytes(reinterpret_cast<const char*>(&restated), sizeof(restated));
+  if (const std::size_t size = bytes.find_last_not_of('\0') + 1; size != 0) {
+    step.payload_bytes[step.payload_size] = static_cast<std::byte>(size);
+    std::memcpy(&step.payload_bytes[step.payload_size + 1], &restated, size);
+    step.payload_size += 1 + size;
+  }
+}
+
 // The translation of one request.
 class Translation {
  public:
@@ -71,20 +99,21 @@ class Translation {
     if (!reader_.ReadSymbol()) {
       return;
     }
-    auto order = BeginCommand<sbe::NewOrder>();
+    auto order = BeginPayload<sbe::NewOrder>(step_);
     order.symbol(SymbolNumber()).side(reader_.ReadSide()).orderType(reader_.ReadOrderType());
     order.timeInForce(reader_.ReadTimeInForce());
     order.selfTradePrevention(reader_.ReadSelfTradePrevention());
     order.price(reader_.ReadTicks(tag::kPrice)).quantity(reader_.ReadLots(tag::kOrderQty));
     order.quoteQuantity(reader_.ReadQuoteQuantity());
-    order.putClientOrderId(reader_.ReadClientId(tag::kClOrdId));
+    const std::string_view client_id = reader_.ReadClientId(tag::kClOrdId);
+    order.putClientOrderId(client_id);
     AddAttributes(order);
-    EndUnlessRefused(order);
+    EndOrQuery(order, {.client_id = client_id});
   }
 
   void Cancel() {
     BeginChange(RequestType::kCancel);
-    if (!reader_.ReadSymbol()) {
+    if (!ReadTarget(tag::kOrigClOrdId)) {
       return;
     }
     if (request_.Has(tag::kListId) || request_.Has(tag::kOrigClListId)) {
@@ -92,7 +121,7 @@ class Translation {
       return;
     }
     const NamedOrder order = reader_.ReadNamedOrder(tag::kOrigClOrdId);
-    auto cancel = BeginCommand<sbe::CancelOrder>();
+    auto cancel = BeginPayload<sbe::CancelOrder>(step_);
     cancel.symbol(SymbolNumber()).orderId(order.order_id).putOrigClientOrderId(order.client_id);
     EndChange(cancel, order);
   }
@@ -101,16 +130,19 @@ class Translation {
     BeginChange(RequestType::kReplace);
     RefuseIfStale();
     RefuseIfOnlyCancels();
-    if (!reader_.ReadSymbol()) {
+    if (!ReadTarget(tag::kOrigClOrdId)) {
       return;
     }
     const NamedOrder order = reader_.ReadNamedOrder(tag::kOrigClOrdId);
-    RefuseOtherChanges();
-    auto replace = BeginCommand<sbe::ReplaceOrder>();
+    const RestatedOrder restated = ReadRestated();
+    auto replace = BeginPayload<sbe::ReplaceOrder>(step_);
     replace.symbol(SymbolNumber()).orderId(order.order_id).side(reader_.ReadSide());
     replace.newPrice(reader_.ReadTicks(tag::kPrice)).newQuantity(reader_.ReadLots(tag::kOrderQty));
     replace.reduceOnly(reader_.ReadReduceOnly() ? 1 : 0).putOrigClientOrderId(order.client_id);
     EndChange(replace, order);
+    if (!reader_.IsRefused() && restated != RestatedOrder()) {
+      AppendRestated(restated, step_);
+    }
   }
 
   void MassCancel() {
@@ -118,7 +150,7 @@ class Translation {
     note_.scope = request_.Char(tag::kMassCancelRequestType);
     RefuseInDropCopy();
     RefuseLongId(tag::kClOrdId);
-    auto cancel = BeginCommand<sbe::CancelAll>();
+    auto cancel = BeginPayload<sbe::CancelAll>(step_);
     cancel.symbol(reader_.ReadScope(tag::kMassCancelRequestType)).side(reader_.ReadSide());
     EndUnlessRefused(cancel);
   }
@@ -128,13 +160,14 @@ class Translation {
     note_.other_id = EchoedId(request_, tag::kOrdStatusReqId);
     RefuseLongId(tag::kOrdStatusReqId);
     RefuseIfOnlyCancels();
-    if (!reader_.ReadSymbol()) {
+    if (!ReadTarget(tag::kClOrdId)) {
       return;
     }
     const NamedOrder order = reader_.ReadNamedOrder(tag::kClOrdId);
+    note_.target.order_id = order.order_id;
     step_.order_id = OrderId(order.order_id);
     if (!reader_.IsRefused()) {
-      QueryOrder(order);
+      WriteOrderQuery(SymbolNumber(), order, step_);
     }
   }
 
@@ -145,7 +178,7 @@ class Translation {
     if (request_.Has(tag::kSide)) {
       reader_.RefuseAsUnsupported("a mass status request takes no Side (54)");
     }
-    auto query = BeginCommand<sbe::Query>();
+    auto query = BeginPayload<sbe::Query>(step_);
     query.kind(static_cast<std::uint8_t>(QueryKind::kOpenOrders));
     query.symbol(reader_.ReadScope(tag::kMassStatusReqType)).putOrigClientOrderId("", 0);
     EndUnlessRefused(query);
@@ -153,6 +186,7 @@ class Translation {
 
   void Finish() {
     step_.symbol = reader_.symbol() != nullptr ? reader_.symbol()->id : SymbolId();
+    step_.is_refused = reader_.IsRefused();
     note_.code = reader_.code();
     note_.text = reader_.refusal();
     const std::size_t room =
@@ -160,6 +194,12 @@ class Translation {
             ? kMaxNoteBytes
             : std::min(kMaxCommandNoteBytes, kMaxStepDataBytes - step_.payload_size);
     step_.note_size = EncodeRequestNote(note_, std::span(step_.note_bytes).first(room));
+    if (context_.chains != nullptr &&
+        (note_.type == RequestType::kCancel || note_.type == RequestType::kReplace)) {
+      const RequestTarget& target = note_.target;
+      context_.chains->Add(target.symbol, note_.id,
+                           target.first_id.empty() ? note_.other_id : target.first_id);
+    }
   }
 
  private:
@@ -172,10 +212,18 @@ class Translation {
     note_.symbol = EchoedSymbol(request_);
   }
 
-  template <class Codec>
-  Codec BeginCommand() {
-    std::memset(step_.payload_bytes.data(), 0, kMessageHeaderBytes + Codec::sbeBlockLength());
-    return Encode<Codec>(step_.payload_bytes.data(), step_.payload_bytes.size());
+  // Like RequestReader::ReadSymbol, for a request about an existing order.
+  bool ReadTarget(Tag client_id_tag) {
+    const bool is_here = reader_.ReadSymbol();
+    const SymbolInfo* const symbol =
+        is_here ? reader_.symbol() : context_.reference.FindSymbol(request_.Text(tag::kSymbol));
+    RequestTarget& target = note_.target;
+    target.symbol = symbol != nullptr ? symbol->id.value() : 0;
+    target.may_be_elsewhere = reader_.may_be_elsewhere();
+    if (context_.chains != nullptr) {
+      target.first_id = context_.chains->FirstIdOf(target.symbol, request_.Text(client_id_tag));
+    }
+    return is_here;
   }
 
   template <class Codec>
@@ -191,24 +239,21 @@ class Translation {
     RefuseInDropCopy();
   }
 
-  // A client takes the order's status from an OrderCancelReject. So a refused change asks the
-  // engine for that status; "rejected" would make the client forget an order that is still open.
   template <class Codec>
   void EndChange(Codec& command, const NamedOrder& order) {
+    note_.target.order_id = order.order_id;
     command.putClientOrderId(reader_.ReadClientId(tag::kClOrdId));
-    EndUnlessRefused(command);
-    if (reader_.IsRefused() && (order.order_id != 0 || !order.client_id.empty())) {
-      QueryOrder(order);
-    }
+    EndOrQuery(command, order);
   }
 
-  // The order id decides, because the client may have missed a change of the client id.
-  void QueryOrder(const NamedOrder& order) {
-    auto query = BeginCommand<sbe::Query>();
-    query.kind(static_cast<std::uint8_t>(QueryKind::kOrder));
-    query.symbol(SymbolNumber()).orderId(order.order_id);
-    query.putOrigClientOrderId(order.order_id == 0 ? order.client_id : std::string_view());
-    step_.payload_size = kMessageHeaderBytes + query.encodedLength();
+  // A client takes the order's status from a refusal too. So a refused request asks the engine for
+  // that status; "rejected" would make the client forget an order that is still open.
+  template <class Codec>
+  void EndOrQuery(const Codec& command, const NamedOrder& order) {
+    EndUnlessRefused(command);
+    if (reader_.IsRefused() && (order.order_id != 0 || !order.client_id.empty())) {
+      WriteOrderQuery(SymbolNumber(), order, step_);
+    }
   }
 
   void CancelList() {
@@ -216,7 +261,7 @@ class Translation {
     if (list_id <= 0 && request_.Has(tag::kListId)) {
       reader_.Refuse(RefusalCode::kUnknownOrder, {"UNKNOWN_ORDER: ListID (66) is not a list's id"});
     }
-    auto cancel = BeginCommand<sbe::CancelOrderList>();
+    auto cancel = BeginPayload<sbe::CancelOrderList>(step_);
     cancel.symbol(SymbolNumber()).orderListId(static_cast<std::uint64_t>(list_id));
     cancel.putOrigListClientOrderId(reader_.ReadClientId(tag::kOrigClListId));
     EndChange(cancel, {});
@@ -228,6 +273,7 @@ class Translation {
     OrderAttributes attributes;
     attributes.stop_price = reader_.ReadTicks(tag::kStopPx);
     attributes.display_quantity = reader_.ReadLots(tag::kMaxFloor);
+    attributes.expires_s = reader_.ReadExpirySecond();
     attributes.reduce_only = reader_.ReadReduceOnly() ? 1 : 0;
     if (attributes.stop_price != 0 && !is_conditional) {
       reader_.RefuseAsUnsupported("StopPx (99) requires OrdType 3, 4 or J");
@@ -242,20 +288,35 @@ class Translation {
     AppendAttributes(attributes, order);
   }
 
-  // The engine keeps an order's other attributes and cannot compare them with the request. If a
-  // replace could name them, a client might believe that it had made an order post-only.
-  void RefuseOtherChanges() {
-    if (reader_.ReadOrderType() != sbe::OrderType::LIMIT ||
-        reader_.ReadTimeInForce() != sbe::TimeInForce::GTC) {
-      reader_.RefuseAsUnsupported("a replace requires OrdType 2 and TimeInForce 1");
+  // A replace changes only the price and the quantity. The engine compares all else that it names
+  // with the order, or a client might believe that it had made an order post-only.
+  RestatedOrder ReadRestated() {
+    RestatedOrder restated{.display_lots = reader_.ReadLots(tag::kMaxFloor),
+                           .stop_price_ticks = reader_.ReadTicks(tag::kStopPx),
+                           .expires_s = reader_.ReadExpirySecond()};
+    const sbe::OrderType::Value type = reader_.ReadOrderType();
+    const bool is_post_only = reader_.ReadPostOnly();
+    if (type == sbe::OrderType::MARKET || reader_.ReadTimeInForce() != sbe::TimeInForce::GTC) {
+      reader_.RefuseAsUnsupported("a replace cannot make an order market, IOC or FOK");
+    } else if (is_post_only && type != sbe::OrderType::LIMIT) {
+      reader_.RefuseAsUnsupported("ExecInst (18) requires OrdType 2");
+    } else if (is_post_only || type != sbe::OrderType::LIMIT) {
+      restated.type = static_cast<std::uint8_t>(is_post_only ? sbe::OrderType::LIMIT_MAKER : type);
     }
-    if (request_.Has(tag::kExecInst) || request_.Has(tag::kMaxFloor) ||
-        request_.Has(tag::kStopPx)) {
-      reader_.RefuseAsUnsupported("a replace keeps tags 18, 99 and 111; leave them out");
+    if (request_.Has(tag::kSelfTradePreventionMode)) {
+      restated.self_trade_prevention =
+          static_cast<std::uint8_t>(reader_.ReadSelfTradePrevention() + 1);
     }
-    if (request_.Has(tag::kPositionEffect) && !reader_.ReadReduceOnly()) {
-      reader_.RefuseAsUnsupported("a replace keeps PositionEffect (77); send C or nothing");
+    restated.may_open = request_.Char(tag::kPositionEffect) == kOpenPosition ? 1 : 0;
+    if (context_.reference.rules() < kRulesOfOrderStates) {
+      if (restated != RestatedOrder()) {
+        reader_.RefuseAsUnsupported("before rules 9, a replace cannot restate attributes");
+      }
+    } else if (reader_.symbol()->perpetual &&
+               request_.Char(tag::kTimeInForce) == tif::kGoodTillCancel) {
+      restated.expires_s = RestatedOrder::kNeverExpires;
     }
+    return restated;
   }
 
   void RefuseInDropCopy() {
@@ -324,6 +385,7 @@ OrderSummary SummaryOfEnded(const StoredOrder& order) {
                        .type = static_cast<std::uint8_t>(order.type),
                        .time_in_force = static_cast<std::uint8_t>(order.time_in_force),
                        .reduce_only = order.attributes.reduce_only};
+  summary.SetExpiry(order.attributes.expires_s);
   summary.client_id_length = static_cast<std::uint8_t>(
       order.client_order_id.copy(summary.client_id, sizeof(summary.client_id)));
   return summary;
@@ -350,16 +412,28 @@ void AnswerFromHistory(const StoredOrder& order, OrderStep& step) {
   }
   const OrderSummary summary = standard::SummaryOfEnded(order);
   note->ended_order = {reinterpret_cast<const char*>(&summary), sizeof(summary)};
+  note->target = {};
+  note->id = {};  // the summary has the current one
   step.payload_size = 0;
   step.note_size = EncodeRequestNote(*note, step.note_bytes);
+}
+
+void AskByOrderId(OrderId order_id, OrderStep& step) {
+  step.order_id = order_id;
+  standard::WriteOrderQuery(step.symbol.value(), {.order_id = order_id.value()}, step);
 }
 
 // An accepted order causes no SessionEvent.
 bool RefusesOrder(const SessionEvent& event, const Message& order) {
   const std::optional<RequestNote> note = DecodeRequestNote(event.note);
-  return event.number != 0 && note && note->type == RequestType::kNewOrder &&
-         note->id == standard::EchoedId(order, tag::kClOrdId) &&
-         note->symbol == standard::EchoedSymbol(order);
+  if (event.number == 0 || !note || note->id != standard::EchoedId(order, tag::kClOrdId)) {
+    return false;
+  }
+  if (order.type() == MsgType::kOrderCancelReplaceRequest) {
+    return note->type == RequestType::kReplace &&
+           note->other_id == standard::EchoedId(order, tag::kOrigClOrdId);
+  }
+  return note->type == RequestType::kNewOrder && note->symbol == standard::EchoedSymbol(order);
 }
 
 }  // namespace lockstep::fix

@@ -24,6 +24,8 @@ struct StoredOrder;
 
 namespace lockstep::fix {
 
+class RequestChains;
+
 struct RequestContext {
   const ReferenceData& reference;
   const PartitionView* partition = nullptr;  // null: all symbols belong to this cluster
@@ -31,6 +33,8 @@ struct RequestContext {
   bool is_stale = false;                     // resent too late: an order or a replace is refused
   bool is_over_limit = false;  // the customer's order limit is reached: a new order is refused
   std::string_view why_only_cancels = {};  // if set, other requests are refused with this text
+  AccountId account = {};                  // what Account (1) must be
+  RequestChains* chains = nullptr;         // the session's; a cancel or a replace is added to them
 };
 
 // The parts of a SessionStep. They always fit into one.
@@ -43,8 +47,9 @@ struct OrderStep {
   }
   [[nodiscard]] std::span<const std::byte> note() const { return {note_bytes.data(), note_size}; }
 
-  SymbolId symbol;   // none: the request names no symbol that this cluster knows
-  OrderId order_id;  // from OrderID (37); none: the request uses a client order id
+  SymbolId symbol;          // none: the request names no symbol that this cluster knows
+  OrderId order_id;         // from OrderID (37); none: the request uses a client order id
+  bool is_refused = false;  // a payload then only asks for the state of the request's order
   std::size_t payload_size = 0;
   std::size_t note_size = 0;
   std::array<std::byte, kMaxStepDataBytes> payload_bytes;
@@ -59,8 +64,10 @@ void TranslateRequest(const Message& request, const RequestContext& context, Ord
 // The engine knows only open orders. This turns the step of an OrderStatusRequest into a SEND with
 // the status of an ended order. A refusal stays as it is.
 void AnswerFromHistory(const StoredOrder& order, OrderStep& step);
+// Makes the step of an OrderStatusRequest ask for this order.
+void AskByOrderId(OrderId order_id, OrderStep& step);
 
-// Whether the event refuses a NewOrderSingle with the ClOrdID and Symbol of `order`.
+// Whether the event refuses an earlier copy of `order`, which is a new order or a replace.
 [[nodiscard]] bool RefusesOrder(const SessionEvent& event, const Message& order);
 
 }  // namespace lockstep::fix

@@ -24,11 +24,15 @@ namespace {
 
 constexpr char kToCancel = '1';  // CxlRejResponseTo (434)
 constexpr char kToReplace = '2';
-constexpr int kCancelOfUnknownOrder = 1;  // CxlRejReason (102)
+constexpr int kCancelTooLate = 0;  // CxlRejReason (102)
+constexpr int kCancelOfUnknownOrder = 1;
 constexpr int kCancelWithDuplicateId = 6;
 constexpr int kCancelRefused = 99;
 constexpr char kMassCancelUnsupported = '0';  // MassCancelRejectReason (532)
 constexpr char kMassCancelOfUnknownSymbol = '1';
+constexpr int kBusinessOther = 0;  // BusinessRejectReason (380)
+constexpr int kBusinessUnknownSecurity = 2;
+constexpr int kBusinessUnavailable = 4;
 constexpr char kExecIdOfStatus = '0';
 
 struct Refusal {
@@ -108,21 +112,73 @@ void WriteAbsentOrder(const RequestNote& note, const Refusal& refusal, MessageWr
   }
 }
 
-void WriteOrderReject(const SessionEvent& event, const RequestNote& note, MessageWriter& writer) {
+// If an open order has the same ClOrdID, the report shows that order, as the standard requires.
+bool WriteOrderReject(const SessionEvent& event, const RequestNote& note,
+                      const ReferenceData& reference, MessageWriter& writer) {
+  const auto holder = event.DetailAs<OrderSummary>();
+  const Refusal refusal = RefusalOf(event, note);
   writer.Begin(MsgType::kExecutionReport).Text(tag::kClOrdId, note.id);
   WriteUniqueId(tag::kExecId, event, writer);
   writer.Char(tag::kExecType, state::kRejected);
-  WriteAbsentOrder(note, RefusalOf(event, note), writer);
-  writer.Text(tag::kOrderQty, note.quantity).Text(tag::kPrice, note.price);
+  if (holder.order_id == 0) {
+    WriteAbsentOrder(note, refusal, writer);
+    writer.Text(tag::kOrderQty, note.quantity).Text(tag::kPrice, note.price);
+    return true;
+  }
+  const SymbolInfo* const symbol = reference.FindSymbol(SymbolId(holder.symbol));
+  if (symbol != nullptr) {
+    WriteOrderFields(holder, *symbol, writer);
+    writer.Int(tag::kOrdRejReason, static_cast<int>(refusal.code)).Text(tag::kText, refusal.text);
+  }
+  return symbol != nullptr;
 }
 
-void WriteCancelReject(const SessionEvent& event, const RequestNote& note, MessageWriter& writer) {
-  const auto order = event.DetailAs<OrderSummary>();
+bool MayBeElsewhere(const SessionEvent& event, const RequestNote& note) {
+  return note.target.may_be_elsewhere || event.reason == sbe::RejectReason::SYMBOL_MOVES;
+}
+
+// Refuses a request about one order with the only message that needs no OrdStatus.
+void WriteWithoutStatus(const SessionEvent& event, const RequestNote& note, const OrderState& found,
+                        MessageWriter& writer) {
   const Refusal refusal = RefusalOf(event, note);
-  const std::string_view old_id = note.other_id.empty() ? order.ClientId() : note.other_id;
+  writer.Begin(MsgType::kBusinessMessageReject)
+      .Int(tag::kRefSeqNum, event.next_in - 1)
+      .Char(tag::kRefMsgType, note.type == RequestType::kCancel    ? 'F'
+                              : note.type == RequestType::kReplace ? 'G'
+                                                                   : 'H')
+      .Text(tag::kBusinessRejectRefId, note.id)
+      .Int(tag::kBusinessRejectReason,
+           refusal.code == RefusalCode::kUnknownSymbol           ? kBusinessUnknownSecurity
+           : found.is_unavailable || MayBeElsewhere(event, note) ? kBusinessUnavailable
+                                                                 : kBusinessOther)
+      .Text(tag::kText, refusal.text);
+}
+
+int CancelRejectReasonOf(RefusalCode code, const OrderState& order) {
+  if (IsEndedStatus(order.status)) {
+    return kCancelTooLate;
+  }
+  if (order.order_id == 0 &&
+      (code == RefusalCode::kUnknownOrder || code == RefusalCode::kUnknownSymbol)) {
+    return kCancelOfUnknownOrder;
+  }
+  return code == RefusalCode::kDuplicateOrder ? kCancelWithDuplicateId : kCancelRefused;
+}
+
+void WriteCancelReject(const SessionEvent& event, const RequestNote& note, const OrderState& found,
+                       MessageWriter& writer) {
+  const auto open = event.DetailAs<OrderSummary>();
+  const bool is_open = open.order_id != 0;
+  if (!is_open &&
+      (found.is_unavailable || (MayBeElsewhere(event, note) && !IsEndedStatus(found.status)))) {
+    return WriteWithoutStatus(event, note, found, writer);
+  }
+  const OrderState order = is_open ? OrderState{open.order_id, open.status} : found;
+  const Refusal refusal = RefusalOf(event, note);
+  const std::string_view old_id = note.other_id.empty() ? open.ClientId() : note.other_id;
   writer.Begin(MsgType::kOrderCancelReject);
   if (order.order_id != 0) {
-    writer.IdPair(tag::kOrderId, order.symbol, order.order_id);
+    writer.IdPair(tag::kOrderId, is_open ? open.symbol : note.target.symbol, order.order_id);
   } else {
     writer.Text(tag::kOrderId, kNoId);
   }
@@ -130,10 +186,7 @@ void WriteCancelReject(const SessionEvent& event, const RequestNote& note, Messa
       .Text(tag::kOrigClOrdId, old_id.empty() ? kNoId : old_id)
       .Char(tag::kOrdStatus, OrdStatusOf(order.status))
       .Char(tag::kCxlRejResponseTo, note.type == RequestType::kCancel ? kToCancel : kToReplace)
-      .Int(tag::kCxlRejReason, refusal.code == RefusalCode::kUnknownOrder ? kCancelOfUnknownOrder
-                               : refusal.code == RefusalCode::kDuplicateOrder
-                                   ? kCancelWithDuplicateId
-                                   : kCancelRefused)
+      .Int(tag::kCxlRejReason, CancelRejectReasonOf(refusal.code, order))
       .Text(tag::kText, refusal.text);
 }
 
@@ -166,6 +219,12 @@ bool WriteStatus(const SessionEvent& event, const RequestNote& note, const Refer
   }
   const Refusal refusal = RefusalOf(event, note);
   const bool is_refused = refusal.code != RefusalCode::kNone;
+  const bool is_unknown =
+      refusal.code == RefusalCode::kUnknownSymbol && !MayBeElsewhere(event, note);
+  if (note.type == RequestType::kStatus && is_refused && !is_unknown) {
+    WriteWithoutStatus(event, note, {}, writer);
+    return true;
+  }
   const bool has_order = order.order_id != 0 && !is_refused;
   writer.Begin(MsgType::kExecutionReport)
       .Char(tag::kExecId, kExecIdOfStatus)
@@ -218,18 +277,17 @@ bool WriteForcedFill(const SessionEvent& event, const ReferenceData& reference,
 }
 
 bool WriteResponse(const SessionEvent& event, const ReferenceData& reference,
-                   MessageWriter& writer) {
+                   const OrderState& found, MessageWriter& writer) {
   const std::optional<RequestNote> note = DecodeRequestNote(event.note);
   if (!note || event.number == 0) {
     return false;
   }
   switch (note->type) {
     case RequestType::kNewOrder:
-      WriteOrderReject(event, *note, writer);
-      break;
+      return WriteOrderReject(event, *note, reference, writer);
     case RequestType::kCancel:
     case RequestType::kReplace:
-      WriteCancelReject(event, *note, writer);
+      WriteCancelReject(event, *note, found, writer);
       break;
     case RequestType::kMassCancel:
       WriteMassCancelReport(event, *note, writer);
@@ -249,12 +307,20 @@ bool IsOrderMessage(const SessionEvent& event) {
          (event.number != 0 && DecodeRequestNote(event.note).has_value());
 }
 
+bool NeedsOrderState(const SessionEvent& event) {
+  const std::optional<RequestNote> note = DecodeRequestNote(event.note);
+  return event.number != 0 && note &&
+         (note->type == RequestType::kCancel || note->type == RequestType::kReplace) &&
+         note->target.symbol != 0 && (note->target.order_id != 0 || !note->other_id.empty()) &&
+         event.DetailAs<OrderSummary>().order_id == 0;
+}
+
 bool WriteOrderMessage(const SessionEvent& event, const ReferenceData& reference,
-                       MessageWriter& writer) {
+                       MessageWriter& writer, const OrderState& found) {
   const bool is_written = event.kind == SessionEventKind::POSITION_CHANGED
                               ? standard::WriteForcedFill(event, reference, writer)
-                              : standard::WriteResponse(event, reference, writer);
-  if (is_written) {
+                              : standard::WriteResponse(event, reference, found, writer);
+  if (is_written && writer.type() != MsgType::kBusinessMessageReject) {
     writer.Time(tag::kTransactTime, event.timestamp_ns);
   }
   return is_written;

@@ -55,5 +55,7 @@ inline constexpr char kAllSymbols = '7';
 inline constexpr char kPostOnly = '6';       // ExecInst (18)
 inline constexpr char kOpenPosition = 'O';   // PositionEffect (77)
 inline constexpr char kClosePosition = 'C';  // reduce-only
+// Values of ExecInst (18) that hold for every order: not held, held, do not increase, do not reduce.
+inline constexpr std::string_view kNeutralInstructions = "1 5 E F";
 
 }  // namespace lockstep::fix::standard

@@ -1,7 +1,7 @@
 // The note of an order request: all that a response needs from the request.
 //
 // Shape: a stored format, in the log and in history. Four bytes (type, side, scope, code) precede
-// the seven strings in the order below. Each string has a length byte.
+// the seven strings in the order below. Each string has a length byte. A RequestTarget may follow.
 // Threads: any.
 #pragma once
 
@@ -38,6 +38,14 @@ enum class RefusalCode : std::uint8_t {
   kOther = 99,
 };
 
+// What finds the order of a cancel, a replace or a status request in history.
+struct RequestTarget {
+  std::uint32_t symbol = 0;       // 0: this cluster has never had the symbol
+  bool may_be_elsewhere = false;  // the order may be open where this request cannot see it
+  std::uint64_t order_id = 0;     // from OrderID (37)
+  std::string_view first_id{};  // from RequestChains; stored only without order_id, and if it fits
+};
+
 struct RequestNote {
   RequestType type = RequestType::kNewOrder;
   char side = 0;                          // Side (54); 0: none
@@ -50,9 +58,10 @@ struct RequestNote {
   std::string_view price{};
   std::string_view ended_order{};  // the bytes of an OrderSummary from history
   std::string_view text{};         // why the gateway refuses the request
+  RequestTarget target{};
 };
 
-// Returns the size. Cuts the last strings if `out`, of 11 to 254 bytes, is too short for them.
+// Returns the size. If `out`, of 32 to 254 bytes, is too short, cuts the text and drops other strings.
 std::size_t EncodeRequestNote(const RequestNote& note, std::span<std::byte> out);
 
 // The strings point into `bytes`. Returns nothing for a note of another type, or a damaged one.

@@ -7,7 +7,10 @@
 #include <string_view>
 
 #include "base/limits.h"
+#include "base/time_units.h"
+#include "gateway/fix/codec/extra_tags.h"
 #include "gateway/fix/codec/field_values.h"
+#include "gateway/fix/codec/instrument_tags.h"
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/standard/order_values.h"
 #include "gateway/fix/standard/request_note.h"
@@ -51,8 +54,28 @@ bool RequestReader::ReadSymbol() {
   }
   if (symbol_ == nullptr) {
     Refuse(RefusalCode::kUnknownSymbol, {"UNKNOWN_SYMBOL"});
+    may_be_elsewhere_ = may_be_elsewhere_ || name.empty();
+    return false;
   }
-  return symbol_ != nullptr;
+  CheckExtraTags();
+  return true;
+}
+
+void RequestReader::CheckExtraTags() {
+  if (request_.Has(tag::kAccount) &&
+      request_.Int(tag::kAccount) != static_cast<std::int64_t>(context_.account.value())) {
+    Refuse(RefusalCode::kUnknownAccount,
+           {"UNKNOWN_ACCOUNT: Account (1) must be ", std::to_string(context_.account.value())});
+  }
+  if (!HasExtraTags(request_)) [[likely]] {
+    return;
+  }
+  if (const std::string why = WhyUnsupported(request_); !why.empty()) {
+    RefuseAsUnsupported(why);
+  }
+  if (const std::string why = WhyOtherInstrument(request_, symbol_); !why.empty()) {
+    Refuse(RefusalCode::kOther, {"WRONG_INSTRUMENT: ", why});
+  }
 }
 
 bool RequestReader::IsServedHere(std::string_view name) {
@@ -71,6 +94,8 @@ bool RequestReader::IsServedHere(std::string_view name) {
       AppendText({" ", HostOf(node)});
     }
   }
+  may_be_elsewhere_ = found.place == PartitionView::Place::kNoMap ||
+                      found.place == PartitionView::Place::kElsewhere;
   return found.place == PartitionView::Place::kHere;
 }
 
@@ -84,6 +109,7 @@ std::uint32_t RequestReader::ReadScope(Tag scope_tag) {
   } else if (request_.Has(tag::kSymbol) && request_.Text(tag::kSymbol) != kNoSymbol) {
     RefuseAsUnsupported("request type 7 (all) takes no Symbol (55)");
   }
+  CheckExtraTags();
   return 0;
 }
 
@@ -160,6 +186,7 @@ sbe::TimeInForce::Value RequestReader::ReadTimeInForce() {
   }
   switch (request_.Char(tag::kTimeInForce)) {
     case tif::kGoodTillCancel:
+    case tif::kGoodTillDate:
       return sbe::TimeInForce::GTC;
     case tif::kImmediateOrCancel:
       return sbe::TimeInForce::IOC;
@@ -167,15 +194,34 @@ sbe::TimeInForce::Value RequestReader::ReadTimeInForce() {
       return sbe::TimeInForce::FOK;
     default:
       Refuse(RefusalCode::kUnsupported,
-             {"INVALID_TIME_IN_FORCE: TimeInForce (59) must be 1, 3 or 4"});
+             {"INVALID_TIME_IN_FORCE: TimeInForce (59) must be 1, 3, 4 or 6"});
       return sbe::TimeInForce::NONE;
   }
 }
 
+std::int64_t RequestReader::ReadExpirySecond() {
+  const bool is_good_till_date = request_.Char(tag::kTimeInForce) == tif::kGoodTillDate;
+  if (!is_good_till_date && !request_.Has(tag::kExpireTime)) [[likely]] {
+    return 0;
+  }
+  const std::int64_t second = request_.TimeNs(tag::kExpireTime).value_or(0) / kNsPerSecond;
+  if (!is_good_till_date || second == 0 || !symbol_->perpetual) {
+    Refuse(RefusalCode::kUnsupported,
+           {"INVALID_TIME_IN_FORCE: GTD requires 59=6, ExpireTime (126) and a contract"});
+    return 0;
+  }
+  return second;
+}
+
 bool RequestReader::ReadPostOnly() {
-  const bool is_post_only = request_.Char(tag::kExecInst) == kPostOnly;
-  if (!is_post_only && request_.Has(tag::kExecInst)) {
-    RefuseAsUnsupported("ExecInst (18) must be 6");
+  bool is_post_only = false;
+  for (const char instruction : request_.Text(tag::kExecInst)) {
+    if (instruction == kPostOnly) {
+      is_post_only = true;
+    } else if (!kNeutralInstructions.contains(instruction)) {
+      Refuse(RefusalCode::kUnsupported,
+             {"UNSUPPORTED: ExecInst (18) ", {&instruction, 1}, " would have no effect"});
+    }
   }
   return is_post_only;
 }

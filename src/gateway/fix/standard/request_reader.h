@@ -44,12 +44,16 @@ class RequestReader {
   [[nodiscard]] RefusalCode code() const { return code_; }
   [[nodiscard]] std::string_view refusal() const { return {text_.data(), text_size_}; }
 
-  // Returns false unless this cluster serves the symbol.
+  // Returns false unless this cluster serves the symbol. This and ReadScope also check the account,
+  // and the tags that no other method reads.
   bool ReadSymbol();
   // Null until ReadSymbol has succeeded.
   [[nodiscard]] const SymbolInfo* symbol() const { return symbol_; }
   // The symbol id of a mass request; 0: all symbols.
   std::uint32_t ReadScope(Tag scope_tag);
+
+  // Whether ReadSymbol has failed for a symbol that may have orders somewhere.
+  [[nodiscard]] bool may_be_elsewhere() const { return may_be_elsewhere_; }
 
   // The engine checks the characters.
   std::string_view ReadClientId(Tag id_tag);
@@ -62,6 +66,7 @@ class RequestReader {
   std::int64_t ReadTicks(Tag price_tag);
   std::int64_t ReadLots(Tag quantity_tag);
   std::int64_t ReadQuoteQuantity();
+  std::int64_t ReadExpirySecond();
   bool ReadReduceOnly();
   sbe::SelfTradePrevention::Value ReadSelfTradePrevention();
   NamedOrder ReadNamedOrder(Tag client_id_tag);
@@ -70,12 +75,14 @@ class RequestReader {
   struct AmountReasons;
 
   std::int64_t ReadAmount(Tag amount_tag, int scale, const AmountReasons& reasons);
+  void CheckExtraTags();
   bool IsServedHere(std::string_view name);
   void AppendText(std::initializer_list<std::string_view> parts);
 
   const Message& request_;
   const RequestContext& context_;
   const SymbolInfo* symbol_ = nullptr;
+  bool may_be_elsewhere_ = false;
   RefusalCode code_ = RefusalCode::kNone;
   std::size_t text_size_ = 0;
   std::array<char, kMaxNoteBytes> text_;
