@@ -142,6 +142,7 @@ void DurableSession::Open(const Logon& logon) {
 
 void DurableSession::OnOpened(const SessionEvent& event) {
   stream_ = event.stream;
+  is_client_in_sync_ |= event.number == 1;  // a new session has sent nothing that could be missed
   steps_.set_connection(event.connection);
   inbound_ = InboundSequence(event.next_in);
   heartbeats_.OnReceived(services_.monotonic_ns);
