@@ -244,7 +244,7 @@ TEST(FixValidation, NamesTheReasonAndTheTag) {
 TEST(FixValidation, BinanceHasItsOwnDictionary) {
   const std::string order = Head("D") + "25000=60.5|11=a|55=S|54=1|40=2|";
   EXPECT_FALSE(Check(order, Dialect::kBinance));
-  EXPECT_EQ(Check(order), (Violation{kTagNotDefinedForMessage, 25000}));
+  EXPECT_EQ(Check(order), (Violation{kInvalidTagNumber, 25000}));
   EXPECT_EQ(Check(order + "59=0|", Dialect::kBinance), (Violation{kValueIncorrect, 59}));
   EXPECT_EQ(Check(Head("2"), Dialect::kBinance), (Violation{kInvalidMsgType, 0}));
   EXPECT_EQ(CodeOf(kInvalidMsgType, Dialect::kBinance), 5);
