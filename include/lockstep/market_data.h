@@ -95,7 +95,7 @@ struct StatusChange {
   std::string symbol;
   MarketStatus status = MarketStatus::kClosed;
   AuctionInfo auction;
-  std::int64_t delist_ns = 0;  // when the symbol closes for good; 0: it is not delisted
+  std::int64_t delist_ns = 0;  // when the symbol closes permanently; 0: it is not delisted
   std::int64_t time_ns = 0;
 };
 

@@ -158,7 +158,7 @@ void ClusterClient::EndWait() {
   }
   CheckLinks();
   CheckTimeouts();
-  PlaceSubscriptions();
+  feed_.Place(target_);
   Send();
 }
 
@@ -245,9 +245,7 @@ LogonOptions ClusterClient::CurrentLogonOptions() const {
 void ClusterClient::Disconnect(std::size_t node, std::int64_t retry_after_ns) {
   counters_.connections_lost += nodes_[node].IsReady() ? 1U : 0U;
   nodes_[node].Close(clock_.MonotonicNs() + retry_after_ns);
-  if (node == feed_node_) {
-    feed_node_ = kNoNode;
-  }
+  feed_.OnDisconnect(node);
   if (node == target_) {
     TryNextNode();
   }
@@ -275,68 +273,6 @@ void ClusterClient::CheckLinks() {
       Disconnect(node, 0);
     }
   }
-}
-
-// ---- subscriptions ----
-
-void ClusterClient::Subscribe(std::uint32_t symbol, std::uint8_t kind) {
-  if (std::ranges::any_of(subscriptions_, [&](const Subscription& known) {
-        return known.symbol == symbol && known.kind == kind;
-      })) {
-    return;
-  }
-  subscriptions_.push_back({.symbol = symbol, .kind = kind});
-  if (feed_node_ != kNoNode) {
-    SendSubscribe(subscriptions_.back());
-    // The next read reports a failure.
-    static_cast<void>(nodes_[feed_node_].connection().Flush());
-  }
-}
-
-void ClusterClient::SendSubscribe(Subscription& subscription) {
-  static_cast<void>(nodes_[feed_node_].connection().Queue(
-      subscribe_commands_.Subscribe(subscription.symbol, subscription.kind)));
-  subscription.id = subscribe_commands_.last_request_id();
-  subscription.due_ns = INT64_MAX;
-}
-
-void ClusterClient::Unsubscribe(std::uint32_t symbol, std::uint8_t kind) {
-  std::erase_if(subscriptions_, [&](const Subscription& known) {
-    return known.symbol == symbol && known.kind == kind;
-  });
-  SendToFeedNode(subscribe_commands_.Unsubscribe(symbol, kind));
-}
-
-void ClusterClient::SendToFeedNode(std::span<const std::byte> message) {
-  if (feed_node_ != kNoNode) {
-    static_cast<void>(nodes_[feed_node_].connection().Send(message));
-  }
-}
-
-void ClusterClient::PlaceSubscriptions() {
-  if (subscriptions_.empty()) {
-    return;
-  }
-  for (std::size_t step = 1; feed_node_ == kNoNode && step <= nodes_.size(); ++step) {
-    const std::size_t node = (target_ + step) % nodes_.size();  // the target comes last
-    if (nodes_[node].IsReady()) {
-      feed_node_ = node;
-      ++feed_connection_;
-      for (Subscription& subscription : subscriptions_) {
-        subscription.due_ns = 0;
-      }
-    }
-  }
-  if (feed_node_ == kNoNode) {
-    return;
-  }
-  const std::int64_t now_ns = clock_.MonotonicNs();
-  for (Subscription& subscription : subscriptions_) {
-    if (now_ns >= subscription.due_ns) {
-      SendSubscribe(subscription);
-    }
-  }
-  static_cast<void>(nodes_[feed_node_].connection().Flush());
 }
 
 }  // namespace lockstep

@@ -32,6 +32,7 @@
 #include "client/client_host.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
+#include "client/feed_subscriptions.h"
 #include "client/node_link.h"
 #include "client/requests_in_flight.h"
 #include "client/retry_policy.h"
@@ -99,8 +100,6 @@ struct ClusterClientCounters {
 
 class ClusterClient {
  public:
-  static constexpr std::size_t kNoNode = SIZE_MAX;
-
   ClusterClient(ClusterClientOptions options, ClusterClientHandlers handlers);
   ~ClusterClient();
   ClusterClient(const ClusterClient&) = delete;
@@ -121,14 +120,9 @@ class ClusterClient {
 
   // Subscribes to market data; `kind` is an sbe::MarketDataKind. Does nothing if already
   // subscribed.
-  void Subscribe(std::uint32_t symbol, std::uint8_t kind);
-  void Unsubscribe(std::uint32_t symbol, std::uint8_t kind);
-  // The node with the subscriptions, or kNoNode.
-  [[nodiscard]] std::size_t feed_node() const { return feed_node_; }
-  // Increases whenever the subscriptions move to another connection.
-  [[nodiscard]] std::uint64_t feed_connection() const { return feed_connection_; }
-  // Sends a message once, without awaiting a response. Does nothing without such a node.
-  void SendToFeedNode(std::span<const std::byte> message);
+  void Subscribe(std::uint32_t symbol, std::uint8_t kind) { feed_.Subscribe(symbol, kind); }
+  void Unsubscribe(std::uint32_t symbol, std::uint8_t kind) { feed_.Unsubscribe(symbol, kind); }
+  [[nodiscard]] FeedSubscriptions& feed() { return feed_; }
 
   // Adds the nodes that are not known yet.
   void AddNodes(const std::vector<NodeAddresses>& nodes);
@@ -152,13 +146,6 @@ class ClusterClient {
   // The delay before reconnecting to a node after a lost connection.
   static constexpr std::int64_t kLostRetryNs = 10 * kNsPerMs;
 
-  struct Subscription {
-    std::uint32_t symbol = 0;
-    std::uint8_t kind = 0;
-    RequestId id = {};        // of the last Subscribe request
-    std::int64_t due_ns = 0;  // when to send the next request; INT64_MAX: never
-  };
-
   // ---- cluster_client.cc: choosing nodes ----
   void OpenLinks();
   [[nodiscard]] LogonOptions CurrentLogonOptions() const;
@@ -172,8 +159,6 @@ class ClusterClient {
   void TryNextNode();
   [[nodiscard]] std::size_t Next() const;
   [[nodiscard]] std::size_t FindOrAddNode(const NodeAddresses& addresses);
-  void PlaceSubscriptions();
-  void SendSubscribe(Subscription& subscription);
 
   // ---- cluster_client_responses.cc: handling messages ----
   void Drain(std::size_t node);
@@ -185,9 +170,6 @@ class ClusterClient {
   void HandleRedirect(std::size_t node, std::span<const std::byte> message);
   void HandleNewLeader(std::span<const std::byte> message);
   void HandleSessionReject(std::size_t node, std::span<const std::byte> message);
-  // If the request was a subscription, schedules a retry after a delay. Returns null for any other
-  // request.
-  [[nodiscard]] const Subscription* RetrySubscription(const RequestId& id);
   // The addresses of the node that a message names.
   template <class Codec>
   [[nodiscard]] NodeAddresses ReadAddresses(Codec& message) const;
@@ -202,11 +184,9 @@ class ClusterClient {
   RetryPolicy retry_;
   std::vector<NodeLink> nodes_;
   RequestsInFlight in_flight_;
-  std::vector<Subscription> subscriptions_;
+  FeedSubscriptions feed_{nodes_, subscribe_commands_, clock_};
   std::vector<pollfd> waits_;
   std::size_t target_ = 0;
-  std::size_t feed_node_ = kNoNode;  // the node with the subscriptions
-  std::uint64_t feed_connection_ = 0;
   bool is_probing_ = true;
   RequestId probe_ = {};  // while probing: the request that was sent last
   std::int64_t hold_until_ns_ = 0;

@@ -48,8 +48,6 @@ namespace {
 
 constexpr std::int64_t kRefusedRetryNs = 100 * kNsPerMs;
 constexpr std::int64_t kBackPressureNs = 10 * kNsPerMs;
-// A node may have a stale partition map, or none yet.
-constexpr std::int64_t kSubscribeAgainNs = 200 * kNsPerMs;
 
 bool HasEnded(std::uint8_t order_status) {
   using Status = sbe::OrderStatus;
@@ -255,9 +253,9 @@ void ClusterClient::HandleRedirect(std::size_t node, std::span<const std::byte> 
     return;
   }
   const RequestId id{redirect->requestIdHigh(), redirect->requestIdLow()};
-  if (const Subscription* const refused = RetrySubscription(id)) {
+  if (const auto symbol = feed_.Retry(id)) {
     if (handlers_.on_migrated) {
-      handlers_.on_migrated(refused->symbol, message);
+      handlers_.on_migrated(*symbol, message);
     }
     return;
   }
@@ -302,15 +300,6 @@ void ClusterClient::FollowLeader(std::size_t node) {
   SetTarget(node, nodes_[node].IsClosed() ? nodes_[node].next_try_ns() : 0);
 }
 
-const ClusterClient::Subscription* ClusterClient::RetrySubscription(const RequestId& id) {
-  const auto refused = std::ranges::find(subscriptions_, id, &Subscription::id);
-  if (refused == subscriptions_.end()) {
-    return nullptr;
-  }
-  refused->due_ns = clock_.MonotonicNs() + kSubscribeAgainNs;
-  return &*refused;
-}
-
 void ClusterClient::HandleSessionReject(std::size_t node, std::span<const std::byte> message) {
   auto reject = As<sbe::SessionReject, 1>(message);
   if (!reject) {
@@ -322,7 +311,7 @@ void ClusterClient::HandleSessionReject(std::size_t node, std::span<const std::b
   const RequestId id{reject->requestIdHigh(), reject->requestIdLow()};
   RequestInFlight* request = in_flight_.Find(id);
   if (request == nullptr) {
-    static_cast<void>(RetrySubscription(id));
+    static_cast<void>(feed_.Retry(id));
     return;
   }
   using Error = sbe::SessionError;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "client/cluster_client.h"
 #include "client/wire.h"
 #include "client_sdk/cluster_session.h"
 #include "lockstep/orders.h"
@@ -168,13 +167,13 @@ void MarketFeed::RequestPackets(std::uint64_t feed_id, std::uint64_t first, std:
       .feedId(feed_id)
       .firstPacket(first)
       .count(count);
-  session_().client().SendToFeedNode(request);
+  session_().client().feed().Send(request);
 }
 
 void MarketFeed::Defer(std::function<void()> call) { session_().Defer(std::move(call)); }
 
 void MarketFeed::FollowConnection() {
-  const std::uint64_t connection = session_().client().feed_connection();
+  const std::uint64_t connection = session_().client().feed().connection();
   if (std::exchange(connection_, connection) != connection) {
     packets_.Reset();
     orders_.Reset();
@@ -184,7 +183,7 @@ void MarketFeed::FollowConnection() {
 void MarketFeed::HandlePackets(std::span<const ReceivedPacket> packets, std::int64_t now_ns) {
   ClusterSession& session = session_();
   session.Do([&] {
-    if (!orders_.empty() && session.client().feed_node() != ClusterClient::kNoNode) {
+    if (!orders_.empty() && session.client().feed().node()) {
       FollowConnection();
       packets_.HandlePackets(session.deferred() < kMaxWaitingCalls ? packets : packets.first(0),
                              now_ns);
@@ -199,7 +198,7 @@ void MarketFeed::AddStatistics(sdk::ClientStatistics& statistics) const {
 }
 
 void MarketFeed::HandleMessage(std::size_t node, std::span<const std::byte> message) {
-  if (node == session_().client().feed_node()) {
+  if (node == session_().client().feed().node()) {
     FollowConnection();
     if (packets_.HandleMessage(message)) {
       return;

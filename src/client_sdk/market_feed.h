@@ -127,7 +127,7 @@ class MarketFeed final : private FeedLink {
   PacketSequencer packets_{*this,
                            [this](const ReceivedPacket& packet) { orders_.HandlePacket(packet); },
                            [this] { orders_.HandleBreak(); }};
-  std::uint64_t connection_ = 0;  // see ClusterClient::feed_connection
+  std::uint64_t connection_ = 0;  // see FeedSubscriptions::connection
   std::uint64_t fetched_ = 0;
   TradeFetcher fetcher_;
 };

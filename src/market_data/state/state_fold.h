@@ -2,7 +2,8 @@
 //
 // The engine writes a change as several events, so only the state after a whole log entry counts.
 // An image has no auction figures; they return with the next second's report.
-// Cost: O(1) for each event. Threads: one.
+// Cost: O(1) for each event.
+// Threads: one.
 #pragma once
 
 #include <cstddef>
