@@ -33,12 +33,15 @@
 #include "gateway/fix/durable/inbound_sequence.h"
 #include "gateway/fix/durable/message_checks.h"
 #include "gateway/fix/durable/order_intake.h"
+#include "gateway/fix/durable/order_states.h"
 #include "gateway/fix/durable/session_note.h"
 #include "gateway/fix/session/fix_counters.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/fix_session.h"
 #include "gateway/fix/session/logon.h"
 #include "gateway/fix/session/output_buffer.h"
+#include "gateway/fix/standard/request_note.h"
+#include "history/api/history.h"
 #include "history/api/session_messages.h"
 #include "lockstep_sbe/SessionEvent.h"
 #include "protocol/entry.h"
@@ -401,6 +404,23 @@ TEST(SessionNote, KeepsItsStoredLayout) {
   const auto cut = EncodeSessionNote({NoteType::kReject, 0, 0, 0, large, large}, buffer);
   EXPECT_EQ(cut.size(), kMaxNoteBytes);
   EXPECT_EQ(DecodeSessionNote(cut).id.size(), kMaxNoteIdBytes);
+}
+
+TEST_F(DurableSessionTest, AStalledHistoryNeitherInventsAStatusNorHoldsBackLaterMessages) {
+  struct StalledHistory : History {
+    void Ask(std::int64_t /*position*/, std::function<void(const HistoryView&)> /*query*/) final {}
+  } stalled;
+  services.history = &stalled;
+  Commit();
+  std::array<std::byte, kMaxNoteBytes> note{};
+  const std::size_t size = EncodeRequestNote(
+      {.type = RequestType::kCancel, .id = "b", .other_id = "a", .target = {.symbol = 1}}, note);
+  Emit(SessionEventKind::REJECTED, true, std::span(note).first(size));
+  Offer(MsgType::kTestRequest, 2, "112=x|");
+  EXPECT_EQ(Commit(), "");
+  Wait(OrderStates::kMaxReadNs);
+  EXPECT_EQ(Commit(tag::kBusinessRejectReason), "j:2=4 0:3");
+  services.history = nullptr;
 }
 
 }  // namespace

@@ -205,9 +205,13 @@ std::int64_t RequestReader::ReadExpirySecond() {
     return 0;
   }
   const std::int64_t second = request_.TimeNs(tag::kExpireTime).value_or(0) / kNsPerSecond;
-  if (!is_good_till_date || second == 0 || !symbol_->perpetual) {
+  if (!symbol_->perpetual) {
+    Refuse(RefusalCode::kUnsupported, {"INVALID_ORDER_TYPE: only a contract has ExpireTime (126)"});
+    return 0;
+  }
+  if (!is_good_till_date || second == 0) {
     Refuse(RefusalCode::kUnsupported,
-           {"INVALID_TIME_IN_FORCE: GTD requires 59=6, ExpireTime (126) and a contract"});
+           {"INVALID_TIME_IN_FORCE: GTD requires 59=6 and ExpireTime (126)"});
     return 0;
   }
   return second;
