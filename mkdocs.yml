@@ -61,6 +61,7 @@ nav:
       - API: docs/api.md
       - docs/binance-differences.md
       - docs/futures.md
+      - docs/ports.md
       - docs/fix.md
       - docs/fix-tags.md
       - docs/fix-order-states.md

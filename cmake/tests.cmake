@@ -186,5 +186,7 @@ function(lockstep_tests)
     lockstep_planted(faults_test trusting sequencer/members/recovery_rule.cc LOCKSTEP_PLANTED_NO_DOUBT)
     # For testing/clients/test_fatal_entry.py: an order crashes the engine.
     lockstep_planted("" poisoned sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_POISON)
+    add_executable(sdk_driver ${CMAKE_SOURCE_DIR}/testing/clients/ports/sdk_driver.cc)
+    target_link_libraries(sdk_driver PRIVATE lockstep_client_sdk lockstep_options)
   endif()
 endfunction()
