@@ -53,12 +53,20 @@
       <field name="RawDataLength" required="N"/>
       <field name="RawData" required="N"/>
       <field name="ResetSeqNumFlag" required="N"/>
+      <field name="NextExpectedMsgSeqNum" required="N"/>
+      <field name="MaxMessageSize" required="N"/>
+      <group name="NoMsgTypes" required="N">
+        <field name="RefMsgType" required="N"/>
+        <field name="MsgDirection" required="N"/>
+      </group>
+      <field name="TestMessageIndicator" required="N"/>
       <field name="Username" required="N"/>
       <field name="Password" required="N"/>
       <field name="CancelOnDisconnect" required="N"/>
       <field name="DropCopyFlag" required="N"/>
       <field name="SessionsOnAllClusters" required="N"/>
       <field name="CancelOwnOrdersOnly" required="N"/>
+      <field name="IncludeSubAccounts" required="N"/>
     </message>
     <message name="BusinessMessageReject" msgtype="j" msgcat="app">
       <field name="RefSeqNum" required="N"/>
@@ -131,12 +139,14 @@
       <field name="OrderID" required="N"/>
       <field name="ClOrdID" required="Y"/>
       <field name="OrdStatusReqID" required="N"/>
+      <field name="Account" required="N"/>
       <field name="Symbol" required="N"/>
       <field name="Side" required="Y"/>
     </message>
     <message name="OrderMassStatusRequest" msgtype="AF" msgcat="app">
       <field name="MassStatusReqID" required="Y"/>
       <field name="MassStatusReqType" required="Y"/>
+      <field name="Account" required="N"/>
       <field name="Symbol" required="N"/>
       <field name="Side" required="N"/>
     </message>
@@ -492,11 +502,18 @@
     <field number="380" name="BusinessRejectReason" type="INT">
       <value enum="0"/><value enum="1"/><value enum="2"/><value enum="3"/><value enum="4"/><value enum="5"/><value enum="6"/><value enum="7"/>
     </field>
+    <field number="383" name="MaxMessageSize" type="LENGTH"/>
+    <field number="384" name="NoMsgTypes" type="NUMINGROUP"/>
+    <field number="385" name="MsgDirection" type="CHAR">
+      <value enum="S" description="SEND"/>
+      <value enum="R" description="RECEIVE"/>
+    </field>
     <field number="393" name="TotNoRelatedSym" type="INT"/>
     <field number="434" name="CxlRejResponseTo" type="CHAR">
       <value enum="1" description="CANCEL"/>
       <value enum="2" description="REPLACE"/>
     </field>
+    <field number="464" name="TestMessageIndicator" type="BOOLEAN"/>
     <field number="527" name="SecondaryExecID" type="STRING"/>
     <field number="530" name="MassCancelRequestType" type="CHAR">
       <value enum="1" description="ONE_SYMBOL"/>
@@ -530,6 +547,7 @@
     </field>
     <field number="625" name="TradingSessionSubID" type="STRING"/>
     <field number="636" name="WorkingIndicator" type="BOOLEAN"/>
+    <field number="789" name="NextExpectedMsgSeqNum" type="SEQNUM"/>
     <field number="790" name="OrdStatusReqID" type="STRING"/>
     <field number="851" name="LastLiquidityInd" type="INT">
       <value enum="1" description="MAKER"/>
@@ -541,6 +559,7 @@
     <field number="8013" name="CancelOnDisconnect" type="BOOLEAN"/>
     <field number="9406" name="DropCopyFlag" type="BOOLEAN"/>
     <field number="20001" name="SessionsOnAllClusters" type="BOOLEAN"/>
+    <field number="20003" name="IncludeSubAccounts" type="BOOLEAN"/>
     <field number="25001" name="SelfTradePreventionMode" type="CHAR">
       <value enum="1" description="NONE"/>
       <value enum="2" description="EXPIRE_TAKER"/>

@@ -13,6 +13,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
+#include "engine/commands/firm_accounts.h"
 #include "engine/commands/opening_commands.h"
 #include "engine/commands/request_priority.h"
 #include "engine/config/engine_limits.h"
@@ -21,6 +22,7 @@
 #include "engine/emergency_halt.h"
 #include "engine/events/reporter.h"
 #include "engine/records/record_table.h"
+#include "engine/sessions/session_places.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/request_outcome.h"
@@ -346,8 +348,12 @@ void Dispatcher::LearnOwner(std::span<const std::byte> command) {
   const CommandContext& context = parts_.current.context;
   if (state.Has(FairLimit::kSubAccounts)) {
     const std::uint64_t target = TargetAccountOf(command);
-    state.customers.SetOwner(state.accounts.Find(target != 0 ? target : context.account),
-                             context.main_account);
+    const AccountSlot account = state.accounts.Find(target != 0 ? target : context.account);
+    if (account != kNoAccount) {
+      state.customers.SetOwner(account, context.main_account);
+    } else if (target == 0 && HasFirmDropCopy(state.sessions.get(), context.main_account)) {
+      LinkSubAccount(state, context.account, context.main_account);
+    }
   }
 }
 

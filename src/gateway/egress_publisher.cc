@@ -69,7 +69,8 @@ bool IsForAccount(std::uint16_t template_id, std::uint64_t private_sequence,
                   std::span<const std::byte> message) {
   if (template_id == sbe::SessionEvent::sbeTemplateId()) {
     const std::uint8_t kind = Decode<sbe::SessionEvent>(message).kindRaw();
-    return kind == sbe::SessionEventKind::POSITION_CHANGED || kind == sbe::SessionEventKind::CLOSED;
+    return kind == sbe::SessionEventKind::POSITION_CHANGED || kind == sbe::SessionEventKind::COPY ||
+           kind == sbe::SessionEventKind::CLOSED;
   }
   if (template_id == sbe::CancelAllReport::sbeTemplateId()) {
     // A repeat may have taken the CancelAll over from a session that still awaits its end.

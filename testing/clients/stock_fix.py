@@ -22,7 +22,8 @@ COMMANDS = {
     "quickfix": [BUILT / "quickfix/quickfix_client"],
     "quickfixj": ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{BUILT}/quickfixj:{BUILT}/quickfixj/dependency/*", "QuickFixJClient"],
 }
-NEEDS = {"quickfix": "Debian's libquickfix-dev and system compiler", "quickfixj": "Maven"}
+GO_COMMAND = {"quickfixgo": [BUILT / "quickfixgo/client"]}
+NEEDS = {"quickfixgo": "Go", "quickfix": "Debian's libquickfix-dev and system compiler", "quickfixj": "Maven"}
 ORDERS, DROP_COPY, PRICES = "ORDERS", "DROPCOPY", "PRICES"  # the manual's sessions
 SESSION_MESSAGES = ("0", "1", "2", "4", "5", "A")
 DAY_S = 86_400
@@ -61,13 +62,15 @@ class StockClient:
         self.logged_on, self.rejects = set(), []
         self.logons = 0
         self.changed = threading.Condition()
-        # QuickFIX/J has a FIX44.xml in its jar, but Debian's QuickFIX has none.
-        if dictionary or engine == "quickfix":
+        # QuickFIX/J has a FIX44.xml in its jar, but the others have none.
+        if dictionary or engine != "quickfixj":
             shutil.copy(dictionary or (STOCK_DICTIONARY if STOCK_DICTIONARY.exists() else OUR_DICTIONARY), self.home / "FIX44.xml")
         (self.home / "client.cfg").write_text(self._configuration(settings))
 
     def _configuration(self, settings):
         defaults, *sections = printed("ini", "[DEFAULT]").split("[SESSION]")
+        if "StartTime" in settings:
+            defaults = re.sub(r"(NonStopSession|(Start|End)(Day|Time))=.*\n", "", defaults)
         text = defaults.replace("TargetCompID=LOCKSTEP", f"TargetCompID={self.target}") + settings + "\n"
         for session, addresses in self.sessions.items():
             [section] = [section for section in sections if f"SenderCompID={session}\n" in section]
@@ -97,7 +100,7 @@ class StockClient:
         """Waits until all sessions have logged on. They continue the sequence numbers of an earlier run."""
         environment = os.environ | {"LOCKSTEP_API_KEY": self.keys["apiKey"], "LOCKSTEP_API_SECRET": self.keys["apiSecret"]}
         with open(self.home / "errors.log", "ab") as errors:
-            self.process = subprocess.Popen([*COMMANDS[self.engine], "client.cfg"], cwd=self.home, env=environment,
+            self.process = subprocess.Popen([*(COMMANDS | GO_COMMAND)[self.engine], "client.cfg"], cwd=self.home, env=environment,
                                             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors)
         self.reader = threading.Thread(target=self._read, daemon=True)
         self.reader.start()

@@ -199,7 +199,7 @@ def test_after_a_logon_that_is_too_low_only_a_reset_helps(venue, client):
     client.next_out = 2
     assert "expecting 3 but received 2" in log_on_again(venue, client).check("5", {34: 3})[58]
     assert client.until_closed() == []
-    assert log_on_again(venue, client) is None
+    assert "needs a reset" in log_on_again(venue, client).check("5")[58]
     client.next_out = 1
     log_on_again(venue, client).check("A", {34: 1, 141: None})
     assert place(client, "again").number == 2

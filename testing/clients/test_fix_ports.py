@@ -98,7 +98,7 @@ def test_a_refused_logon_gets_its_reason_only_with_a_reset(plain, reason, text, 
     with refusals(plain, reason, 2):
         assert text in refusal_text(plain.connect(), fields, header)
         client = plain.connect()
-        client.send_logon(fields, header)
+        client.send_logon(fields, {34: 2} | header)
         assert client.until_closed() == []
 
 

@@ -67,7 +67,7 @@ Step SessionGenerator::FromMarket(const model::ModelEngine& model) {
   for (const model::DurableSession& session : model.sessions().sessions) {
     if (session.account == account_ && session.connection != 0 &&
         random_.Chance(is_carried ? 60 : 1)) {
-      header.account(Below(3));  // the payload's header must not count
+      header.account(Below(3));  // counts only in a query of a firm's drop copy
       step.message = StepOf(session, sbe::SessionStepKind::EXECUTE, step.message);
       step.kind = step.kind == StepKind::kQuery ? StepKind::kCommand : step.kind;
       return step;
@@ -125,6 +125,9 @@ Message SessionGenerator::RandomOpen(const model::SessionState& state) {
   model::DurableSession session{.account = random_.Chance(95) ? account_ : Below(12),
                                 .name = std::to_string(Below(names_)),
                                 .options = static_cast<std::uint8_t>(Below(16))};
+  if (random_.Chance(30)) {
+    session.options |= kSessionIncludesSubAccounts;
+  }
   if (!state.sessions.empty() && random_.Chance(60)) {
     session = random_.Pick(state.sessions);
     session.options ^= random_.Pick<std::uint8_t>({0, 0, 0, 1, 4, 128});
@@ -149,6 +152,12 @@ Message SessionGenerator::RandomStep(const model::SessionState& state) {
   if (random_.Chance(2)) {
     const auto kind = random_.Pick<Kind::Value>({Kind::CLOSE_ALL, Kind::NONE, Kind::NULL_VALUE});
     return Finish(Below(2), {.kind = kind});
+  }
+  if (random_.Chance(4)) {
+    const std::array ids = {account_, Below(12)};
+    const auto bytes = std::as_bytes(std::span(ids)).first(random_.Pick<std::size_t>({7, 8, 16}));
+    return StepOf(random_.Pick(state.sessions), random_.Chance(50) ? Kind::LINK : Kind::SEND,
+                  Message(bytes.begin(), bytes.end()));
   }
   const auto kind = random_.Pick<Kind::Value>(
       {Kind::SEND, Kind::SEND, Kind::SKIP, Kind::BARRIER, Kind::CLOSE, Kind::EXECUTE});
@@ -179,6 +188,7 @@ Message SessionGenerator::Finish(std::uint64_t account, SessionStep step) {
   const auto bytes = EncodeSessionStep(step, buffer);
   auto codec = Decode<sbe::SessionStep>(bytes);
   codec.header().account(account).originSession(Below(3));
+  codec.header().reserved(static_cast<std::uint32_t>(random_.Chance(1) ? Below(4) : 0));
   codec.header().flags(
       random_.Pick<std::uint16_t>({0, kCommandMayTransfer, kCommandSenderIsRegistered}));
   return {bytes.begin(), bytes.end()};

@@ -103,6 +103,7 @@ TEST(SessionDifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   for (const char* outcome : {"OPENED",
                               "NUMBER_TOO_LOW",
                               "NOTE",
+                              "COPY",
                               "REJECTED",
                               "CANCELED_ALL",
                               "STATUS",

@@ -2,7 +2,9 @@
 #include "testing/model/durable_sessions.h"
 
 #include <algorithm>
+#include <cstring>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/limits.h"
@@ -10,6 +12,7 @@
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/report_copy.h"
 #include "protocol/trailing_record.h"
 
 namespace lockstep::model {
@@ -18,13 +21,30 @@ using enum sbe::RejectReason::Value;
 
 namespace {
 
-constexpr std::uint32_t kSessionPlaces = 16;
+constexpr std::uint32_t kSessionsOfRole = 16;
+constexpr std::uint32_t kFirmPlace = 32;
+constexpr std::uint32_t kSessionPlaces = 36;
 constexpr std::int64_t kSessionIdleSeconds = 604'800;
 
 std::string SessionNameOf(const SessionStep& step) {
   std::string name(SbeBuffer(step.payload.data()), step.payload.size());
   name.erase(name.find_last_not_of('\0') + 1);
   return name;
+}
+
+std::vector<std::uint64_t> AccountsIn(const SessionStep& step) {
+  std::vector<std::uint64_t> ids(step.payload.size() / 8);
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    std::memcpy(&ids[i], &step.payload[8 * i], 8);
+  }
+  return ids;
+}
+
+SessionEvent NoteOf(const SessionStep& step, const DurableSession& session) {
+  const bool names_account = session.place >= kFirmPlace && step.payload.size() >= 8;
+  return {.kind = SessionEventKind::NOTE,
+          .note = step.note,
+          .sub_account = names_account ? AccountsIn(step)[0] : 0};
 }
 
 OrderSummary SummarizeOrder(const Order& order, std::uint32_t rules) {
@@ -104,6 +124,9 @@ bool DurableSessions::IsWellFormed() const {
       return false;
     case sbe::SessionStepKind::CLOSE_ALL:
       return engine_.context_.account == 0;
+    case sbe::SessionStepKind::LINK:
+      return engine_.rules_ >= 9 && engine_.context_.account != 0 &&
+             engine_.context_.account <= UINT32_MAX && step_.payload.size() % 8 == 0;
     case sbe::SessionStepKind::OPEN:
       return step_.number != 0 && !step_.payload.empty() && step_.payload.size() <= 32;
     case sbe::SessionStepKind::EXECUTE:
@@ -124,6 +147,12 @@ void DurableSessions::Step(std::span<const std::byte> command) {
   if (step_.kind == sbe::SessionStepKind::OPEN) {
     return Open();
   }
+  if (step_.kind == sbe::SessionStepKind::LINK) {
+    for (const std::uint64_t id : AccountsIn(step_)) {
+      Link(id, engine_.context_.account);
+    }
+    return;
+  }
   DurableSession* session = FindConnection(step_.connection);
   if (session == nullptr || session->account != engine_.context_.account ||
       (step_.number != 0 && step_.number != session->next_in)) {
@@ -133,12 +162,12 @@ void DurableSessions::Step(std::span<const std::byte> command) {
   session->next_in = std::max({session->next_in, step_.number + 1, step_.next_in});
   switch (step_.kind) {
     case sbe::SessionStepKind::SEND:
-      return Send(*session, {.kind = SessionEventKind::NOTE, .note = step_.note});
+      return Send(*session, NoteOf(step_, *session));
     case sbe::SessionStepKind::BARRIER:
       return Write(*session, {.kind = SessionEventKind::STATE, .note = step_.note});
     case sbe::SessionStepKind::CLOSE:
       if (!step_.note.empty()) {
-        Send(*session, {.kind = SessionEventKind::NOTE, .note = step_.note});
+        Send(*session, NoteOf(step_, *session));
       }
       session->needs_reset = step_.options == kStepNeedsReset;
       return Close(*session);
@@ -151,31 +180,75 @@ void DurableSessions::Step(std::span<const std::byte> command) {
   }
 }
 
-void DurableSessions::Open() {
-  DurableSession fresh{.account = engine_.context_.account, .name = SessionNameOf(step_)};
-  const auto known = std::ranges::find_if(state_.sessions, [&](const DurableSession& other) {
-    return other.account == fresh.account && other.name == fresh.name &&
-           (other.options & kSessionIsDropCopy) == (step_.options & kSessionIsDropCopy);
-  });
-  const bool is_known = known != state_.sessions.end();
+bool DurableSessions::OpensFirmDropCopy() const {
+  return engine_.rules_ >= 9 && (step_.options & kSessionIsDropCopy) != 0 &&
+         (step_.options & kSessionIncludesSubAccounts) != 0;
+}
+
+std::vector<DurableSession*> DurableSessions::Peers() {
+  std::vector<DurableSession*> peers;
+  for (DurableSession& other : state_.sessions) {
+    if (other.account == engine_.context_.account &&
+        (other.place >= kFirmPlace) == OpensFirmDropCopy() &&
+        (other.options & kSessionIsDropCopy) == (step_.options & kSessionIsDropCopy)) {
+      peers.push_back(&other);
+    }
+  }
+  std::ranges::sort(peers, {}, &DurableSession::place);
+  return peers;
+}
+
+DurableSession* DurableSessions::Place() {
+  const bool is_firm = OpensFirmDropCopy();
+  DurableSession fresh{.account = engine_.context_.account,
+                       .name = SessionNameOf(step_),
+                       .place = is_firm ? kFirmPlace : 0};
   while (FindAt(fresh.account, fresh.place) != nullptr) {
     ++fresh.place;
   }
-  if (!is_known && fresh.place == kSessionPlaces) {
-    return Refuse(TOO_MANY_SESSIONS);
+  std::vector<DurableSession*> peers = Peers();
+  const bool is_full = engine_.rules_ < 9 ? fresh.place == kSessionsOfRole
+                                          : peers.size() == (is_firm ? 4 : kSessionsOfRole);
+  const bool needs_reset =
+      is_firm || is_full || std::ranges::any_of(peers, &DurableSession::has_evicted);
+  std::erase_if(peers, [](const DurableSession* peer) { return peer->connection != 0; });
+  const bool may_evict =
+      engine_.rules_ >= 9 && (step_.options & kSessionIsDropCopy) != 0 && !peers.empty();
+  const Reason reason = is_full && !may_evict              ? TOO_MANY_SESSIONS
+                        : step_.connection != 0            ? SESSION_OUT_OF_STEP
+                        : needs_reset && step_.number != 1 ? SESSION_NEEDS_RESET
+                                                           : NONE;
+  if (reason != NONE) {
+    Refuse(reason);
+    return nullptr;
   }
-  if (step_.connection != 0) {
-    if (!is_known || known->connection != step_.connection || step_.number != 1) {
-      return Refuse(SESSION_OUT_OF_STEP);
-    }
-  } else if (is_known && known->connection != 0) {
-    return Refuse(SESSION_CONNECTED);
-  } else if (is_known && known->needs_reset && step_.number != 1) {
-    return Refuse(SESSION_NEEDS_RESET);
+  if (!is_full) {
+    return Add(fresh);
   }
-  DurableSession* session = is_known ? &*known : Add(fresh);
+  DurableSession* evicted = std::ranges::min(peers, {}, &DurableSession::closed_second);
+  Write(*evicted, {.kind = SessionEventKind::FORGOTTEN});
+  fresh.place = evicted->place;
+  fresh.has_evicted = true;
+  *evicted = fresh;
+  return evicted;
+}
+
+void DurableSessions::Open() {
+  const std::vector<DurableSession*> peers = Peers();
+  const auto known = std::ranges::find(peers, SessionNameOf(step_), &DurableSession::name);
+  const bool is_known = known != peers.end();
+  DurableSession* session = is_known ? *known : Place();
   if (session == nullptr) {
     return;
+  }
+  if (step_.connection != 0) {
+    if (session->connection != step_.connection || step_.number != 1) {
+      return Refuse(SESSION_OUT_OF_STEP);
+    }
+  } else if (session->connection != 0) {
+    return Refuse(SESSION_CONNECTED);
+  } else if (session->needs_reset && step_.number != 1) {
+    return Refuse(SESSION_NEEDS_RESET);
   }
 
   if (is_known && step_.number == 1) {
@@ -202,7 +275,7 @@ void DurableSessions::Open() {
 
 DurableSession* DurableSessions::Add(const DurableSession& session) {
   const bool lacks_row = engine_.LacksRow(session.account, engine_.context_.is_sender_registered);
-  if (state_.sessions.size() >= engine_.limits_.max_accounts ||
+  if (!engine_.HasRoomForSession((step_.options & kSessionIsDropCopy) != 0) ||
       (lacks_row && engine_.accounts_.size() >= engine_.limits_.max_accounts)) {
     Refuse(EXCHANGE_FULL);
     return nullptr;
@@ -286,7 +359,7 @@ void DurableSessions::Execute(DurableSession& session) {
 }
 
 void DurableSessions::QueryOrders(DurableSession& session, std::uint64_t previous_next_in) {
-  const auto query = Decode<sbe::Query>(step_.payload);
+  auto query = Decode<sbe::Query>(step_.payload);
   const bool is_single = query.kind() == 1;
   const auto reject = [&](Reason reason) {
     Send(session, {.kind = SessionEventKind::REJECTED,
@@ -296,20 +369,29 @@ void DurableSessions::QueryOrders(DurableSession& session, std::uint64_t previou
   if (!is_single && query.kind() != 2) {
     return reject(UNKNOWN_COMMAND);
   }
+  const bool is_firm = session.place >= kFirmPlace;
+  const bool is_whole_firm = is_firm && query.header().account() == 0;
+  const std::uint64_t account =
+      is_firm && !is_whole_firm ? query.header().account() : session.account;
+  if (account != session.account && OwnerOf(account) != session.account) {
+    return reject(UNKNOWN_ACCOUNT);
+  }
   if ((is_single || query.symbol() != 0) && engine_.FindSymbol(query.symbol()) == nullptr) {
     return reject(UNKNOWN_SYMBOL);
   }
+  engine_.context_.account = account;
   const Order* named = NamedOrder<sbe::Query>();
+  engine_.context_.account = session.account;
   if (is_single && named == nullptr && step_.options == 1) {
     session.next_in = previous_next_in;
     return Write(session, {.kind = SessionEventKind::STATE, .note = step_.note});
   }
-  std::vector<OrderSummary> found;
+  std::vector<std::pair<std::uint64_t, OrderSummary>> found;
   for (const auto& [symbol_id, symbol] : engine_.symbols_) {
     for (const auto& [id, order] : symbol.orders) {
-      if (order.account == session.account &&
+      if ((order.account == account || (is_whole_firm && OwnerOf(order.account) == account)) &&
           (query.symbol() == 0 || query.symbol() == symbol_id) && (!is_single || &order == named)) {
-        found.push_back(SummarizeOrder(order, engine_.rules_));
+        found.emplace_back(order.account, SummarizeOrder(order, engine_.rules_));
       }
     }
   }
@@ -317,13 +399,15 @@ void DurableSessions::QueryOrders(DurableSession& session, std::uint64_t previou
     return reject(TOO_MANY_OPEN_ORDERS);
   }
   const auto count = static_cast<std::uint32_t>(found.size());
-  found.resize(std::max(count, 1U));
-  found.back().is_last = 1;
-  for (const OrderSummary& summary : found) {
+  std::ranges::stable_sort(found, {}, [](const auto& row) { return row.first; });
+  found.resize(std::max(count, 1U), {account, {}});
+  found.back().second.is_last = 1;
+  for (const auto& [holder, summary] : found) {
     Send(session, {.kind = SessionEventKind::STATUS,
                    .count = count,
                    .note = step_.note,
-                   .detail = BytesOfDetail(summary)});
+                   .detail = BytesOfDetail(summary),
+                   .sub_account = holder == session.account ? 0 : holder});
   }
 }
 
@@ -354,6 +438,51 @@ void DurableSessions::ReportForcedFill(std::uint64_t account, const ForcedFill& 
       Send(*session, {.kind = SessionEventKind::POSITION_CHANGED, .detail = BytesOfDetail(fill)});
     }
   }
+  for (DurableSession* session : FirmDropCopiesOf(OwnerOf(account))) {
+    Send(*session, {.kind = SessionEventKind::POSITION_CHANGED,
+                    .detail = BytesOfDetail(fill),
+                    .sub_account = account});
+  }
+}
+
+void DurableSessions::CopyReport(const EventAddress& address, const Order& order,
+                                 const ReportDetails& details) {
+  for (DurableSession* session : FirmDropCopiesOf(OwnerOf(order.account))) {
+    EventWriter scratch;
+    scratch.Report(address, order, details);
+    Send(*session, ReportCopy().Pack(scratch.Take().front()));
+  }
+}
+
+void DurableSessions::LinkSender() {
+  if (!FirmDropCopiesOf(engine_.context_.main_account).empty()) {
+    Link(engine_.context_.account, engine_.context_.main_account);
+  }
+}
+
+void DurableSessions::Link(std::uint64_t account, std::uint64_t owner) {
+  auto& accounts = engine_.accounts_;
+  if (engine_.LacksRow(account, true) && engine_.HasRoomForLinkedAccount()) {
+    engine_.AddAccount(account);
+    if (accounts.contains(owner)) {
+      accounts.at(account).status = accounts.at(owner).status;
+    }
+  }
+  engine_.LearnOwner(account, owner);
+}
+
+std::uint64_t DurableSessions::OwnerOf(std::uint64_t account) const {
+  return engine_.owners_.contains(account) ? engine_.owners_.at(account) : 0;
+}
+
+std::vector<DurableSession*> DurableSessions::FirmDropCopiesOf(std::uint64_t owner) {
+  std::vector<DurableSession*> found;
+  for (std::uint32_t place = kFirmPlace; owner != 0 && place < kSessionPlaces; ++place) {
+    if (DurableSession* session = FindAt(owner, place); session != nullptr) {
+      found.push_back(session);
+    }
+  }
+  return found;
 }
 
 void DurableSessions::WriteImage() {
@@ -416,7 +545,14 @@ void EventWriter::Session(const SessionEvent& fields, bool image) {
   event.nextIn(fields.next_in).nextOut(fields.next_out).accountSequence(fields.account_sequence);
   event.count(fields.count).reason(static_cast<Reason>(fields.reason)).kind(fields.kind);
   event.putNote(SbeBuffer(fields.note.data()), static_cast<std::uint8_t>(fields.note.size()));
-  event.putDetail(SbeBuffer(fields.detail.data()), static_cast<std::uint8_t>(fields.detail.size()));
+  Message detail(fields.detail.begin(), fields.detail.end());
+  if (fields.sub_account != 0) {
+    event.reserved(1);
+    for (const std::byte byte : BytesOfDetail(fields.sub_account)) {
+      detail.push_back(byte);
+    }
+  }
+  event.putDetail(SbeBuffer(detail.data()), static_cast<std::uint8_t>(detail.size()));
   Add(bytes, event);
 }
 

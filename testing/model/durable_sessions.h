@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <vector>
 
 #include "protocol/sessions.h"
 #include "testing/model/model_engine.h"
@@ -20,13 +21,23 @@ class DurableSessions {
   void BeginEntry(const EntryWriter& writer, std::int64_t before_ns);
   void Step(std::span<const std::byte> command);
   void ReportForcedFill(std::uint64_t account, const ForcedFill& fill);
+  void CopyReport(const EventAddress& address, const Order& order, const ReportDetails& details);
+  // Links the current command's sender, if its owner has a firm's drop copy.
+  void LinkSender();
   void WriteImage();
 
  private:
   [[nodiscard]] bool IsWellFormed() const;
   void Open();
-  // Returns null after a refusal.
+  [[nodiscard]] bool OpensFirmDropCopy() const;
+  // The sender's sessions in the role that the OPEN names, by place.
+  std::vector<DurableSession*> Peers();
+  // Both return null after a refusal.
+  DurableSession* Place();
   DurableSession* Add(const DurableSession& session);
+  void Link(std::uint64_t account, std::uint64_t owner);
+  [[nodiscard]] std::uint64_t OwnerOf(std::uint64_t account) const;
+  std::vector<DurableSession*> FirmDropCopiesOf(std::uint64_t owner);
   void Execute(DurableSession& session);
   void QueryOrders(DurableSession& session, std::uint64_t previous_next_in);
   void Close(DurableSession& session);

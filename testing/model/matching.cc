@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "testing/model/contracts.h"
+#include "testing/model/durable_sessions.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -273,6 +274,7 @@ void ModelEngine::Report(Symbol& symbol, const Order& order, ReportDetails detai
   AddOpenNotional(order, details);
   EventAddress address = AddressOf(order.account, symbol.id);
   address.private_sequence = ++accounts_.at(order.account).private_sequence;
+  DurableSessions(*this).CopyReport(address, order, details);
   events_.Report(address, order, details);
 }
 

@@ -200,6 +200,9 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   }
   ReadSymbolAndClientId(command, rules_, context_);
   InheritFreeze(command);
+  if (TargetAccountOf(command) == 0) {
+    DurableSessions(*this).LinkSender();
+  }
   LearnOwner(TargetAccountOf(command) != 0 ? TargetAccountOf(command) : context_.account,
              context_.main_account);
   if (!BeginGuardedCommand(

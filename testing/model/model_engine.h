@@ -371,6 +371,8 @@ class ModelEngine {
   // Whether the account belongs to the sender's customer.
   [[nodiscard]] bool IsOfSender(std::uint64_t account) const;
   [[nodiscard]] bool IsSenderFunded() const;
+  [[nodiscard]] bool HasRoomForSession(bool is_drop_copy) const;
+  [[nodiscard]] bool HasRoomForLinkedAccount() const;
   [[nodiscard]] bool HasRoomForOrders(std::size_t wanted) const;
   [[nodiscard]] bool IsOperatorsCommand(std::span<const std::byte> command) const;
   [[nodiscard]] bool IsClosingOrder(std::span<const std::byte> command);

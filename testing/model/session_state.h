@@ -16,6 +16,7 @@ struct DurableSession {
   std::uint32_t place = 0;
   std::uint8_t options = 0;
   bool needs_reset = false;
+  bool has_evicted = false;
   std::uint64_t stream = 0;
   std::uint64_t connection = 0;  // 0: none
   std::uint64_t next_in = 1;

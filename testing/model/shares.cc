@@ -6,6 +6,7 @@
 #include <span>
 
 #include "protocol/commands.h"
+#include "protocol/sessions.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -59,6 +60,23 @@ bool ModelEngine::IsSenderFunded() const {
     }
   }
   return is_funded;
+}
+
+bool ModelEngine::HasRoomForSession(bool is_drop_copy) const {
+  const std::size_t used = sessions_.sessions.size() + 1;
+  if (rules_ < 9) {
+    return used <= limits_.max_accounts;
+  }
+  std::size_t held = 1;
+  for (const DurableSession& session : sessions_.sessions) {
+    const bool counts = is_drop_copy || (session.options & kSessionIsDropCopy) == 0;
+    held += counts && IsOfSender(session.account) ? 1U : 0U;
+  }
+  return FitsShare(held, used, PartWithout(limits_.max_accounts, IsSenderFunded() ? 32 : 8));
+}
+
+bool ModelEngine::HasRoomForLinkedAccount() const {
+  return accounts_.size() < PartWithout(limits_.max_accounts, 8);
 }
 
 bool ModelEngine::HasRoomForOrders(std::size_t wanted) const {

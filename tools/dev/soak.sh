@@ -61,6 +61,8 @@ soak_fix() {
   provide_quickfix_clients
   LOCKSTEP_FIX_KILLS=$(((rounds + 1) / 2)) LOCKSTEP_FIX_OUTAGE_S=300 stage fix "${pytest[@]}" testing/clients/test_fix_failover.py
   LOCKSTEP_FIX_REAL_TIME=1 stage fix-scripts "${pytest[@]}" testing/clients/test_fix_scripts.py
+  provide_quickfixgo_client
+  LOCKSTEP_FIX_REAL_TIME=1 stage fix-resets "${pytest[@]}" testing/clients/test_fix_resets.py
 }
 
 soak_upgrades() {

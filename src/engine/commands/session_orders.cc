@@ -5,8 +5,10 @@
 #include <string_view>
 
 #include "engine/checks/order_checks.h"
+#include "engine/commands/firm_accounts.h"
 #include "engine/events/reporter.h"
 #include "engine/guards/connection_guards.h"
+#include "engine/sessions/session_places.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/Query.h"
@@ -22,6 +24,11 @@ namespace {
 bool QueriesOneOrder(std::span<const std::byte> command) {
   return ReadMessageHeader(command).template_id == sbe::Query::sbeTemplateId() &&
          Decode<sbe::Query>(command).kind() == static_cast<std::uint8_t>(QueryKind::kOrder);
+}
+
+// Only a firm's drop copy can name an account in its query. 0: it names none.
+std::uint64_t QueriedAccount(const TableKey& session, std::span<const std::byte> query) {
+  return IsFirmDropCopy(session) ? Decode<sbe::Query>(query).header().account() : 0;
 }
 
 }  // namespace
@@ -155,19 +162,27 @@ void SessionOrders::SendRejection(const TableKey& session, const SessionStep& st
                            .detail = BytesOf(summary).first(named == 0 ? 0 : sizeof(summary))});
 }
 
-void SessionOrders::ForEachPair(const auto& visit) const {
+void SessionOrders::ForEachPair(bool is_whole_firm, const auto& visit) const {
   const OrderTable& orders = state_.orders;
   const OrderParties& parties = current_.parties;
-  for (const SymbolSlot symbol : state_.symbols.by_id()) {
-    if (parties.symbol == 0 ? state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)
-                            : symbol != parties.symbol) {
-      continue;
+  const auto visit_account = [&](AccountSlot account) {
+    for (const SymbolSlot symbol : state_.symbols.by_id()) {
+      if (parties.symbol == 0 ? state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)
+                              : symbol != parties.symbol) {
+        continue;
+      }
+      visit(orders.pairs.Find(account, symbol));
     }
-    visit(orders.pairs.Find(parties.account, symbol));
+  };
+  if (is_whole_firm) {
+    ForEachFirmAccount(state_, parties.account, visit_account);
+  } else {
+    visit_account(parties.account);
   }
 }
 
-RejectReason SessionOrders::CheckQuery(std::span<const std::byte> command) {
+RejectReason SessionOrders::CheckQuery(const TableKey& session,
+                                       std::span<const std::byte> command) {
   const auto query = Decode<sbe::Query>(command);
   const bool is_one = QueriesOneOrder(command);
   if (!is_one && query.kind() != static_cast<std::uint8_t>(QueryKind::kOpenOrders)) {
@@ -175,6 +190,12 @@ RejectReason SessionOrders::CheckQuery(std::span<const std::byte> command) {
   }
   OrderParties& parties = current_.parties;
   parties.account = state_.accounts.Find(current_.context.account);
+  if (const std::uint64_t id = QueriedAccount(session, command); id != 0 && id != session[0]) {
+    parties.account = state_.accounts.Find(id);
+    if (state_.customers.OwnerOf(parties.account) != session[0]) {
+      return RejectReason::UNKNOWN_ACCOUNT;
+    }
+  }
   parties.symbol = state_.symbols.Find(query.symbol());
   parties.pair = state_.orders.pairs.Find(parties.account, parties.symbol);
   if (parties.symbol == 0 && (is_one || query.symbol() != 0)) {
@@ -184,20 +205,23 @@ RejectReason SessionOrders::CheckQuery(std::span<const std::byte> command) {
                                                        : RejectReason::NONE;
 }
 
-bool SessionOrders::QueriesAbsentOrder(std::span<const std::byte> command) {
-  return QueriesOneOrder(command) && CheckQuery(command) == RejectReason::NONE &&
+bool SessionOrders::QueriesAbsentOrder(const TableKey& session,
+                                       std::span<const std::byte> command) {
+  return QueriesOneOrder(command) && CheckQuery(session, command) == RejectReason::NONE &&
          NamedBy<sbe::Query>(command) == 0;
 }
 
 RejectReason SessionOrders::SendStatus(const TableKey& session, const SessionStep& step) {
-  if (const RejectReason reason = CheckQuery(step.payload); reason != RejectReason::NONE) {
+  if (const RejectReason reason = CheckQuery(session, step.payload); reason != RejectReason::NONE) {
     return reason;
   }
   const bool is_one = QueriesOneOrder(step.payload);
   const OrderSlot named = is_one ? NamedBy<sbe::Query>(step.payload) : kNoOrder;
+  const bool is_whole_firm = IsFirmDropCopy(session) && QueriedAccount(session, step.payload) == 0;
   std::uint32_t count = named == 0 ? 0 : 1;
   if (!is_one) {
-    ForEachPair([&](std::uint32_t pair) { count += state_.orders.pairs[pair].open_count; });
+    ForEachPair(is_whole_firm,
+                [&](std::uint32_t pair) { count += state_.orders.pairs[pair].open_count; });
   }
   if (state_.Has(FairLimit::kStatusReports) && count > state_.engine_limits().fills_per_order) {
     return RejectReason::TOO_MANY_OPEN_ORDERS;
@@ -206,15 +230,19 @@ RejectReason SessionOrders::SendStatus(const TableKey& session, const SessionSte
   const auto send = [&](OrderSlot slot) {
     OrderSummary summary = Summarize(slot);
     summary.is_last = ++sent >= count ? 1 : 0;
+    const std::uint64_t account =
+        state_.accounts[slot == 0 ? current_.parties.account : state_.orders[slot].account].id;
     reporter_.Send(session, {.kind = SessionEventKind::STATUS,
                              .count = count,
                              .note = step.note,
-                             .detail = BytesOf(summary)});
+                             .detail = BytesOf(summary),
+                             .sub_account = account == session[0] ? 0 : account});
   };
   if (is_one || count == 0) {
     send(named);
   } else {
-    ForEachPair([&](std::uint32_t pair) { ForEachOfPair(state_.orders, pair, send); });
+    ForEachPair(is_whole_firm,
+                [&](std::uint32_t pair) { ForEachOfPair(state_.orders, pair, send); });
   }
   return RejectReason::NONE;
 }

@@ -32,7 +32,8 @@ class SessionOrders {
 
   [[nodiscard]] static bool CanExecute(std::span<const std::byte> command);
   // Whether the command is a valid query for one order, and the sender has no such open order.
-  [[nodiscard, gnu::noinline]] bool QueriesAbsentOrder(std::span<const std::byte> command);
+  [[nodiscard, gnu::noinline]] bool QueriesAbsentOrder(const TableKey& session,
+                                                       std::span<const std::byte> command);
   // Requires CanExecute(step.payload).
   RejectReason Execute(const TableKey& session, const SessionStep& step);
 
@@ -41,7 +42,7 @@ class SessionOrders {
   [[gnu::noinline]] void SendRejection(const TableKey& session, const SessionStep& step,
                                        RejectReason reason) const;
   // Also sets the current command's parties.
-  RejectReason CheckQuery(std::span<const std::byte> command);
+  RejectReason CheckQuery(const TableKey& session, std::span<const std::byte> command);
   [[gnu::noinline]] RejectReason SendStatus(const TableKey& session, const SessionStep& step);
   // The sender's open order that the command names. Requires the current command's parties.
   template <class Codec>
@@ -52,8 +53,9 @@ class SessionOrders {
   [[nodiscard]] OrderSlot HolderOfClientId(std::span<const std::byte> new_order) const;
   // Compares the RestatedOrder of a ReplaceOrder, if it has one, with the order.
   [[nodiscard, gnu::noinline]] RejectReason CheckRestated(std::span<const std::byte> replace) const;
-  // Visits the sender's pair in the current command's symbol, or in all if it names none.
-  void ForEachPair(const auto& visit) const;
+  // Visits the queried account's pair in the current command's symbol, or in all if it names none.
+  // With `is_whole_firm`, also visits those of its sub-accounts.
+  void ForEachPair(bool is_whole_firm, const auto& visit) const;
   [[nodiscard]] OrderSummary Summarize(OrderSlot slot) const;
 
   EngineState& state_;

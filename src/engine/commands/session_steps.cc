@@ -1,21 +1,24 @@
 #include "engine/commands/session_steps.h"
 
 #include <algorithm>
+#include <optional>
 #include <string_view>
 
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
+#include "engine/commands/firm_accounts.h"
 #include "engine/events/reporter.h"
 #include "engine/guards/connection_guards.h"
 #include "engine/memory/hash.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kSessionSweepSeconds = 3'600;
 
-bool IsWellFormedStep(const SessionStep& step, std::uint64_t account) {
+bool IsWellFormedStep(const SessionStep& step, std::uint64_t account, std::uint32_t rules) {
   switch (step.kind) {
     case StepKind::NONE:
       return false;
@@ -26,6 +29,9 @@ bool IsWellFormedStep(const SessionStep& step, std::uint64_t account) {
       return step.note.size() <= kMaxCommandNoteBytes && SessionOrders::CanExecute(step.payload);
     case StepKind::CLOSE_ALL:
       return account == 0;
+    case StepKind::LINK:
+      return rules >= kRulesOfFirmDropCopies && account != 0 && account <= UINT32_MAX &&
+             step.payload.size() % sizeof(account) == 0;
     default:
       return true;
   }
@@ -51,7 +57,7 @@ void SessionSteps::RunDueWork(std::uint32_t previous_second) {
 RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   const SessionStep step = DecodeSessionStep(command);
   const std::uint64_t account = current_.context.account;
-  if (!IsWellFormedStep(step, account)) {
+  if (!IsWellFormedStep(step, account, state_.rules())) {
     return reporter_.Refuse(step, RejectReason::MALFORMED_COMMAND);
   }
   // The dead connections must close first, and that work is suspended.
@@ -61,6 +67,9 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   }
   if (step.kind == StepKind::OPEN) {
     return Open(step);
+  }
+  if (step.kind == StepKind::LINK) {
+    return Link(step.payload);
   }
   if (step.kind == StepKind::CLOSE_ALL) {
     CloseAll();
@@ -75,7 +84,7 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   }
   const TableKey session = {account, connection->place};
   if (step.options == kStepOnlyIfOpen && step.kind == StepKind::EXECUTE &&
-      orders_.QueriesAbsentOrder(step.payload)) {
+      orders_.QueriesAbsentOrder(session, step.payload)) {
     reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
     return RejectReason::NONE;
   }
@@ -87,7 +96,10 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
     return orders_.Execute(session, step);
   }
   if (step.kind == StepKind::SEND || (step.kind == StepKind::CLOSE && !step.note.empty())) {
-    reporter_.Send(session, {.kind = SessionEventKind::NOTE, .note = step.note});
+    reporter_.Send(session,
+                   {.kind = SessionEventKind::NOTE,
+                    .note = step.note,
+                    .sub_account = IsFirmDropCopy(session) ? FirstAccountIn(step.payload) : 0});
   }
   if (step.kind == StepKind::BARRIER) {
     reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
@@ -102,59 +114,68 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
 
 RejectReason SessionSteps::Open(const SessionStep& step) {
   const SessionName name(std::string_view(SbeBuffer(step.payload.data()), step.payload.size()));
-  const std::optional<TableKey> key = FindPlace(name, step.options);
-  if (!key) {
+  const std::optional<SessionPlace> place = FindSessionPlace(
+      state_.sessions.get(), current_.context.account, name, step.options, state_.rules());
+  if (!place) {
     return reporter_.Refuse(step, RejectReason::TOO_MANY_SESSIONS);
   }
-  const SessionRow* const known =
-      state_.sessions == nullptr ? nullptr : state_.sessions->sessions.Find(*key);
-  if (const RejectReason reason = CheckOpen(step, known); reason != RejectReason::NONE) {
+  if (const RejectReason reason = CheckOpen(step, *place); reason != RejectReason::NONE) {
     return reporter_.Refuse(step, reason);
   }
 
+  const TableKey& key = place->key;
+  const SessionRow* const known = place->known;
   SessionTable& table = state_.OpenSessions();
   if (known == nullptr || step.number == 1) {
-    if (known != nullptr) {
-      reporter_.Report(*key, {.kind = SessionEventKind::FORGOTTEN});
+    if (known != nullptr || place->evicts) {
+      reporter_.Report(key, {.kind = SessionEventKind::FORGOTTEN});
     }
     AccountSlot account = state_.accounts.Find(current_.context.account);
     state_.accounts.EnsureRow(current_.context.account, account);
-    Connect(*key,
+    if (IsFirmDropCopy(key)) {
+      ForEachFirmAccount(state_, account,
+                         [&](AccountSlot slot) { state_.accounts.SetMayBeCopied(slot, true); });
+    }
+    Connect(key,
             {.name = name,
              .stream = ++table.last_stream,
              .next_in = 1,
-             .offset = 0 - state_.accounts[account].private_sequence},
+             .offset = 0 - state_.accounts[account].private_sequence,
+             .has_evicted =
+                 known != nullptr ? known->has_evicted : static_cast<std::uint8_t>(place->evicts)},
             step);
   } else if (step.number >= known->next_in) {
-    Connect(*key, *known, step);
+    Connect(key, *known, step);
   } else {
     SessionRow locked = *known;
     locked.needs_reset = 1;
     table.sessions.Update(known, locked);
-    reporter_.Send(*key, {.kind = SessionEventKind::NUMBER_TOO_LOW, .note = step.note});
+    reporter_.Send(key, {.kind = SessionEventKind::NUMBER_TOO_LOW, .note = step.note});
   }
   return RejectReason::NONE;
 }
 
-// The role is part of a session's identity, so a key that may only read cannot reset a session that
-// trades.
-std::optional<TableKey> SessionSteps::FindPlace(const SessionName& name,
-                                                std::uint8_t options) const {
-  std::optional<TableKey> free;
-  for (std::uint64_t place = 0; place < kMaxSessionsPerAccount; ++place) {
-    const TableKey key = {current_.context.account, place};
-    const SessionRow* const row =
-        state_.sessions == nullptr ? nullptr : state_.sessions->sessions.Find(key);
-    if (row == nullptr) {
-      free = free.value_or(key);
-    } else if (row->name == name && ((row->options ^ options) & kSessionIsDropCopy) == 0) {
-      return key;
-    }
+RejectReason SessionSteps::Link(std::span<const std::byte> ids) {
+  const auto owner = static_cast<std::uint32_t>(current_.context.account);
+  for (; !ids.empty(); ids = ids.subspan(sizeof(std::uint64_t))) {
+    LinkSubAccount(state_, FirstAccountIn(ids), owner);
   }
-  return free;
+  return RejectReason::NONE;
 }
 
-RejectReason SessionSteps::CheckOpen(const SessionStep& step, const SessionRow* known) const {
+// A customer's drop copies do not count against its order entry sessions.
+bool SessionSteps::HasShareOfSessions(AccountSlot account, std::uint8_t options) const {
+  const SessionTable& table = *state_.sessions;
+  const std::size_t size = decltype(table.sessions)::CapacityFor(state_.Capacity(Pool::kAccounts));
+  return HasShare(state_, account, {FairLimit::kSessions, size, table.sessions.rows().size()},
+                  [&](AccountSlot slot) {
+                    return CountSessionsOf(table, state_.accounts[slot].id,
+                                           (options & kSessionIsDropCopy) != 0);
+                  });
+}
+
+RejectReason SessionSteps::CheckOpen(const SessionStep& step, const SessionPlace& place) const {
+  const SessionRow* const known = place.known;
   if (step.connection != 0) {
     const bool resets =
         known != nullptr && known->connection == step.connection && step.number == 1;
@@ -165,10 +186,11 @@ RejectReason SessionSteps::CheckOpen(const SessionStep& step, const SessionRow* 
            : known->needs_reset != 0 && step.number != 1 ? RejectReason::SESSION_NEEDS_RESET
                                                          : RejectReason::NONE;
   }
+  if (place.needs_reset && step.number != 1) {
+    return RejectReason::SESSION_NEEDS_RESET;
+  }
   const AccountSlot account = state_.accounts.Find(current_.context.account);
-  if (state_.sessions != nullptr &&
-      !HasShareOfPlaces(state_, account, FairLimit::kSessions, state_.sessions->sessions,
-                        kMaxSessionsPerAccount)) {
+  if (state_.sessions != nullptr && !place.evicts && !HasShareOfSessions(account, step.options)) {
     return RejectReason::EXCHANGE_FULL;
   }
   if (account != kNoAccount) {

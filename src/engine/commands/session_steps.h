@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <span>
 
 #include "engine/commands/order_commands.h"
@@ -13,6 +12,7 @@
 #include "engine/matching/matcher.h"
 #include "engine/memory/keyed_table.h"
 #include "engine/perpetual/perpetual_markets.h"
+#include "engine/sessions/session_places.h"
 #include "engine/sessions/session_table.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
@@ -48,11 +48,9 @@ class SessionSteps {
 
  private:
   [[gnu::noinline]] RejectReason Open(const SessionStep& step);
-  // The key of the sender's session with this name and role, or else of a free place.
-  [[nodiscard]] std::optional<TableKey> FindPlace(const SessionName& name,
-                                                  std::uint8_t options) const;
-  // `known`: null for a new session.
-  [[nodiscard]] RejectReason CheckOpen(const SessionStep& step, const SessionRow* known) const;
+  [[nodiscard]] RejectReason CheckOpen(const SessionStep& step, const SessionPlace& place) const;
+  [[nodiscard]] bool HasShareOfSessions(AccountSlot account, std::uint8_t options) const;
+  [[gnu::noinline]] RejectReason Link(std::span<const std::byte> ids);
   void Connect(const TableKey& key, SessionRow session, const SessionStep& step);
   // `budget`: how many orders its cancel on disconnect may still visit in this entry.
   void Close(TableKey key, std::uint64_t& budget, bool needs_reset = false);

@@ -1,5 +1,6 @@
 #include "engine/events/reporter.h"
 
+#include "engine/events/session_reporter.h"
 #include "lockstep_sbe/BookAction.h"
 #include "protocol/text/client_order_id.h"
 
@@ -8,6 +9,9 @@ namespace lockstep {
 void Reporter::ReportOrder(Symbol& symbol, const Order& order, const OrderReport& report) const {
   EngineState& state = state_;
   const AccountSlot account = order.account;
+  if (state.accounts[account].may_be_copied) [[unlikely]] {
+    SessionReporter(state, events_).CopyToFirm(symbol, order, report);
+  }
   const Balance* const balances = state.ledger.OfAccount(account);
   events_.WriteExecution(symbol, order,
                          {.account = state.accounts[account].id,

@@ -1,14 +1,37 @@
 #include "engine/events/session_reporter.h"
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 
+#include "base/event_sink.h"
+#include "base/limits.h"
+#include "engine/sessions/session_places.h"
 #include "engine/sessions/session_table.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/SessionEvent.h"
 #include "protocol/entry.h"
+#include "protocol/order_attributes.h"
+#include "protocol/report_copy.h"
 
 namespace lockstep {
+namespace {
+
+class SingleEventSink final : public EventSink {
+ public:
+  [[nodiscard]] std::span<const std::byte> event() const { return {bytes_.data(), length_}; }
+
+ private:
+  std::byte* ClaimSlowly(std::size_t /*length*/) override { return bytes_.data(); }
+  void CommitSlowly(std::size_t length) override { length_ = length; }
+
+  alignas(8) std::array<std::byte, limits::kMaxEventBytes> bytes_{};
+  std::size_t length_ = 0;
+};
+
+}  // namespace
 
 void SessionReporter::Send(const TableKey& session, SessionEvent event) const {
   auto& sessions = state_.sessions->sessions;
@@ -38,9 +61,35 @@ void SessionReporter::SendToAll(std::uint64_t account, const ForcedFill& fill) c
   if (state_.sessions == nullptr) {
     return;
   }
-  for (std::uint64_t place = 0; place < kMaxSessionsPerAccount; ++place) {
-    if (state_.sessions->sessions.Find({account, place}) != nullptr) {
-      Send({account, place}, {.kind = SessionEventKind::POSITION_CHANGED, .detail = BytesOf(fill)});
+  SessionEvent event = {.kind = SessionEventKind::POSITION_CHANGED, .detail = BytesOf(fill)};
+  SendFromPlace({account, 0}, event);
+  event.sub_account = account;
+  SendFromPlace({state_.customers.OwnerOf(state_.accounts.Find(account)), kFirstFirmPlace}, event);
+}
+
+// The copies come first, because the report must stay the last event: the engine may still amend it.
+void SessionReporter::CopyToFirm(const Symbol& symbol, const Order& order,
+                                 const OrderReport& report) const {
+  const std::uint32_t firm = state_.customers.OwnerOf(order.account);
+  if (!HasFirmDropCopy(state_.sessions.get(), firm)) {
+    return state_.accounts.SetMayBeCopied(order.account, false);
+  }
+  SingleEventSink sink;
+  const Balance omitted{};
+  events_.RedirectedTo(sink).WriteExecution(symbol, order,
+                                            {.account = state_.accounts[order.account].id,
+                                             .private_sequence = 0,
+                                             .execution_id = symbol.record.last_execution_id + 1,
+                                             .base = &omitted,
+                                             .quote = &omitted},
+                                            report);
+  SendFromPlace({firm, kFirstFirmPlace}, ReportCopy().Pack(sink.event()));
+}
+
+void SessionReporter::SendFromPlace(TableKey first, const SessionEvent& event) const {
+  for (TableKey key = first; key[1] < kPlacesPerAccount; ++key[1]) {
+    if (state_.sessions->sessions.Find(key) != nullptr) {
+      Send(key, event);
     }
   }
 }
@@ -67,8 +116,12 @@ void SessionReporter::Describe(const TableKey& session, SessionEvent& event) con
 }
 
 void SessionReporter::Write(const SessionEvent& event) const {
-  constexpr std::size_t kDataBytes = 2 + kMaxCommandNoteBytes + sizeof(OrderSummary);
-  static_assert(kDataBytes >= 2 + kMaxNoteBytes);
+  constexpr std::size_t kCopyBytes = ReportCopy::kDetailBytes +
+                                     2 * (1 + limits::kMaxClientOrderIdBytes) + 1 +
+                                     sizeof(OrderAttributes);
+  constexpr std::size_t kDataBytes =
+      2 + sizeof(event.sub_account) +
+      std::max({kMaxNoteBytes, kMaxCommandNoteBytes + sizeof(OrderSummary), kCopyBytes});
   auto codec = events_.Begin<sbe::SessionEvent, 0, kDataBytes>(event.account, 0, 0);
   events_.FillReply(codec, 0, event.account == events_.context().account);
   codec.stream(event.stream)
@@ -80,9 +133,14 @@ void SessionReporter::Write(const SessionEvent& event) const {
       .count(event.count)
       .reason(static_cast<RejectReason>(event.reason))
       .kind(event.kind)
-      .reserved(0);
+      .reserved(event.sub_account != 0 ? 1 : 0);
   codec.putNote(SbeBuffer(event.note.data()), static_cast<std::uint8_t>(event.note.size()));
-  codec.putDetail(SbeBuffer(event.detail.data()), static_cast<std::uint8_t>(event.detail.size()));
+  std::array<std::byte, UINT8_MAX> detail;
+  std::byte* end = std::ranges::copy(event.detail, detail.data()).out;
+  if (event.sub_account != 0) {
+    end = std::ranges::copy(BytesOf(event.sub_account), end).out;
+  }
+  codec.putDetail(SbeBuffer(detail.data()), static_cast<std::uint8_t>(end - detail.data()));
   events_.Commit(codec);
 }
 

@@ -21,11 +21,15 @@ class SessionReporter {
   void Report(const TableKey& session, SessionEvent event) const;
   RejectReason Refuse(const SessionStep& step, RejectReason reason) const;
 
-  // Sends POSITION_CHANGED in each session of the account.
+  // Sends POSITION_CHANGED in each session of the account, and in its firm's drop copies.
   void SendToAll(std::uint64_t account, const ForcedFill& fill) const;
+  // Sends a COPY of the report that is about to be written in each drop copy of the owner's firm.
+  [[gnu::noinline]] void CopyToFirm(const Symbol& symbol, const Order& order,
+                                    const OrderReport& report) const;
   void WriteImage() const;
 
  private:
+  void SendFromPlace(TableKey first, const SessionEvent& event) const;
   void Describe(const TableKey& session, SessionEvent& event) const;
   void Write(const SessionEvent& event) const;
 

@@ -239,6 +239,8 @@ RejectReason SymbolImporter::ImportOrder(Symbol& symbol, MigratedOrder part) {
     account = state_.accounts.Add(
         part.account, is_disabled ? sbe::AccountStatus::DISABLED : sbe::AccountStatus::ACTIVE);
     reporter_.ReportAccount(account);
+    state_.customers.SetOwner(
+        account, state_.Has(FairLimit::kSubAccounts) ? current_.context.main_account : 0);
   }
   if (pair == 0) {
     pair = orders.pairs.Add(account, current_.parties.symbol);

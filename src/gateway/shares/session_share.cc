@@ -15,26 +15,29 @@ bool SessionShare::Acquire(CustomerShare* share, SessionKind kind, std::size_t p
   CustomerShare* const unfunded = share->is_funded() ? nullptr : &all.unfunded();
   const std::uint64_t limit = all.limits().sessions * share->factor();
   kind_ = static_cast<std::size_t>(kind);
+  // Drop copies share the order port, but never use up their customer's order entry sessions.
+  port_ =
+      static_cast<std::size_t>(kind == SessionKind::kFixDropCopy ? SessionKind::kFixOrders : kind);
   const std::lock_guard lock(all.mutex_);
   if (limit != 0 && (share->sessions_[kind_] >= limit ||
-                     all.sessions_[kind_] >= port_connections - port_connections / 8 ||
-                     (unfunded != nullptr && unfunded->sessions_[kind_] >= port_connections / 4))) {
+                     all.sessions_[port_] >= port_connections - port_connections / 8 ||
+                     (unfunded != nullptr && unfunded->sessions_[port_] >= port_connections / 4))) {
     Count(all.hits(ShareLimit::kSessions));
     return false;
   }
   share_ = share;
   unfunded_ = unfunded;
   ++share->sessions_[kind_];
-  ++all.sessions_[kind_];
+  ++all.sessions_[port_];
   if (unfunded != nullptr) {
-    ++unfunded->sessions_[kind_];
+    ++unfunded->sessions_[port_];
   }
   return true;
 }
 
 void SessionShare::LeaveUnfunded() {
   if (CustomerShare* const unfunded = std::exchange(unfunded_, nullptr)) {
-    --unfunded->sessions_[kind_];
+    --unfunded->sessions_[port_];
     unfunded->unread_bytes_ -= unread_bytes_;
   }
 }
@@ -43,7 +46,7 @@ void SessionShare::Release() {
   LeaveUnfunded();
   if (CustomerShare* const share = std::exchange(share_, nullptr)) {
     --share->sessions_[kind_];
-    --share->all().sessions_[kind_];
+    --share->all().sessions_[port_];
     share->unread_bytes_ -= std::exchange(unread_bytes_, 0);
   }
 }

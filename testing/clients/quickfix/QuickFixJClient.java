@@ -4,6 +4,8 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import quickfix.ApplicationAdapter;
@@ -21,8 +23,21 @@ import quickfix.field.MsgType;
 
 /** Connects QuickFIX/J to standard input and output. README.md describes the lines. */
 public final class QuickFixJClient extends ApplicationAdapter {
-  static void sign(Message logon, String apiKey, String secret) throws FieldNotFound, GeneralSecurityException {
+  private final Set<SessionID> resetting = ConcurrentHashMap.newKeySet();  // onLogon removes the session
+
+  void sign(Message logon, SessionID session, String apiKey, String secret) throws FieldNotFound, GeneralSecurityException {
+    // A new day starts with a reset, even if failed attempts use up numbers.
+    if (Session.lookupSession(session).getExpectedTargetNum() == 1 || (logon.isSetField(141) && logon.getBoolean(141))) {
+      resetting.add(session);
+    }
     Message.Header header = logon.getHeader();
+    if (resetting.contains(session)) {
+      logon.setBoolean(141, true);
+      header.setInt(34, 1);  // the engine would do so only after the signature is made
+      if (logon.isSetField(789)) {
+        logon.setInt(789, 1);
+      }
+    }
     String payload = String.join("\001", "A", header.getString(49), header.getString(56), header.getString(34), header.getString(52));
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(new SecretKeySpec(secret.getBytes(US_ASCII), "HmacSHA256"));
@@ -36,7 +51,7 @@ public final class QuickFixJClient extends ApplicationAdapter {
   public void toAdmin(Message message, SessionID session) {
     try {
       if (message.getHeader().getString(MsgType.FIELD).equals(MsgType.LOGON)) {
-        sign(message, System.getenv("LOCKSTEP_API_KEY"), System.getenv("LOCKSTEP_API_SECRET"));
+        sign(message, session, System.getenv("LOCKSTEP_API_KEY"), System.getenv("LOCKSTEP_API_SECRET"));
       }
     } catch (FieldNotFound | GeneralSecurityException error) {
       throw new IllegalStateException(error);
@@ -56,6 +71,7 @@ public final class QuickFixJClient extends ApplicationAdapter {
 
   @Override
   public void onLogon(SessionID session) {
+    resetting.remove(session);
     System.out.println("logon " + session.getSenderCompID());
   }
 

@@ -15,6 +15,8 @@
 #include <cstdlib>
 #include <iostream>
 #include <memory>
+#include <mutex>
+#include <set>
 #include <string>
 
 namespace {
@@ -44,8 +46,23 @@ class Client : public FIX::NullApplication {
   explicit Client(const FIX::SessionSettings& settings) : settings_(settings) {}
 
  private:
+  // A new day starts with a reset, even if failed attempts use up numbers.
+  void ResetIfNew(FIX::Message& logon, const FIX::SessionID& session) {
+    const bool is_new = FIX::Session::lookupSession(session)->getExpectedTargetNum() == 1;
+    const std::lock_guard<std::mutex> lock(mutex_);
+    if (is_new || (logon.isSetField(141) && logon.getField(141) == "Y")) {
+      resetting_.insert(session);
+    }
+    if (resetting_.count(session) != 0) {
+      logon.setField(FIX::ResetSeqNumFlag(true));
+      // QuickFIX would do so only after the signature is made.
+      logon.getHeader().setField(FIX::MsgSeqNum(1));
+    }
+  }
+
   void toAdmin(FIX::Message& message, const FIX::SessionID& session) override {
     if (message.getHeader().getField(FIX::FIELD::MsgType) == FIX::MsgType_Logon) {
+      ResetIfNew(message, session);
       Sign(message, std::getenv("LOCKSTEP_API_KEY"), std::getenv("LOCKSTEP_API_SECRET"));
       // QuickFIX/J applies this setting itself, but QuickFIX does not.
       if (settings_.get(session).has("LogonTag")) {
@@ -63,6 +80,8 @@ class Client : public FIX::NullApplication {
     Print("received", message.toString());
   }
   void onLogon(const FIX::SessionID& session) override {
+    const std::lock_guard<std::mutex> lock(mutex_);
+    resetting_.erase(session);
     Print("logon", session.getSenderCompID());
   }
   void onLogout(const FIX::SessionID& session) override {
@@ -70,6 +89,8 @@ class Client : public FIX::NullApplication {
   }
 
   const FIX::SessionSettings& settings_;
+  std::mutex mutex_;
+  std::set<FIX::SessionID> resetting_;
 };
 
 }  // namespace

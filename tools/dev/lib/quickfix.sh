@@ -43,6 +43,15 @@ build_quickfixj_client() {
   quietly quickfixj-client javac -cp "$home/dependency/*" -d "$home" testing/clients/quickfix/QuickFixJClient.java || fail "the QuickFIX/J client could not be built"
 }
 
+# Go is optional. Without it, the quickfixgo tests are skipped.
+provide_quickfixgo_client() {
+  local go home=$PWD/build/clients/quickfixgo
+  go=$(PATH=$PATH:/usr/local/go/bin command -v go) || return 0
+  unless_done "$home/installed" testing/clients/quickfix/go/* -- \
+    env -C testing/clients/quickfix/go GOTOOLCHAIN=local CGO_ENABLED=0 "$go" build -buildvcs=false -gcflags='all=-N -l -dwarf=false' -o "$home/client" ||
+    say "the quickfixgo client could not be built, so its tests are skipped: is Go 1.23 or newer, and is its module proxy reachable?"
+}
+
 # The tests of a client that cannot be installed are skipped. Conda's compiler cannot link Debian's library.
 provide_quickfix_clients() {
   if ! uses_conda && provide_quickfix; then

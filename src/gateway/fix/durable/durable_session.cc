@@ -7,12 +7,14 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/counter.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/codec/validation.h"
+#include "gateway/fix/durable/firm_links.h"
 #include "gateway/fix/durable/inbound_sequence.h"
 #include "gateway/fix/durable/message_checks.h"
 #include "gateway/fix/durable/order_intake.h"
@@ -46,12 +48,19 @@ LogonRefusal RefusalOfOpen(std::uint16_t reason) {
     case sbe::RejectReason::SESSION_CONNECTED:
       return {LogonFailure::kAlreadyConnected, "This session is already connected."};
     case sbe::RejectReason::SESSION_NEEDS_RESET:
-      return {LogonFailure::kNeedsReset, "This session needs a reset: log on with MsgSeqNum 1."};
+      return {.failure = LogonFailure::kNeedsReset,
+              .text =
+                  "This session needs a reset, and its reports cannot be resent: log on with "
+                  "MsgSeqNum 1.",
+              .explain = Explain::kAlways};
     case sbe::RejectReason::TOO_MANY_SESSIONS:
-      return {LogonFailure::kUnavailable, "The account has too many sessions."};
+      return {.failure = LogonFailure::kUnavailable,
+              .text = "The account has too many sessions.",
+              .explain = Explain::kOnNumberOne};
     default:
-      return {LogonFailure::kUnavailable,
-              sbe::RejectReason::c_str(static_cast<sbe::RejectReason::Value>(reason))};
+      return {.failure = LogonFailure::kUnavailable,
+              .text = sbe::RejectReason::c_str(static_cast<sbe::RejectReason::Value>(reason)),
+              .explain = Explain::kOnNumberOne};
   }
 }
 
@@ -79,6 +88,8 @@ class DurableSession final : public Session {
   void Open(const Logon& logon);
   void OnOpened(const SessionEvent& event);
   void OnRefused(const SessionEvent& event);
+  // Refuses the Logon with a Logout that has this outgoing number.
+  void RefuseInStream(std::uint64_t number, std::string text);
   void Reset(const Message& message);
 
   [[nodiscard]] bool Admits(MsgType type);
@@ -112,6 +123,7 @@ class DurableSession final : public Session {
   InboundSequence inbound_;
   OutboundStream outbound_;
   OrderIntake orders_;
+  FirmLinks links_;
   Message waiting_message_;
 };
 
@@ -120,6 +132,7 @@ class DurableSession final : public Session {
 void DurableSession::Start() {
   // Before the OPEN, because a report may follow OPENED within one log entry.
   services_.egress.Join(context_.id, context_.logon.account);
+  links_.Update(context_, steps_);
   Open(context_.logon);
 }
 
@@ -130,6 +143,7 @@ void DurableSession::Open(const Logon& logon) {
   const int options = (logon.cancels_on_disconnect ? kSessionCancelsOnDisconnect : 0) |
                       (logon.cancels_own_orders ? kSessionCancelsOwnOrders : 0) |
                       (logon.is_drop_copy ? kSessionIsDropCopy : 0) |
+                      (logon.includes_sub_accounts ? kSessionIncludesSubAccounts : 0) |
                       (logon.follows_migrations ? kSessionFollowsMigrations : 0);
   steps_.Submit({.kind = StepKind::OPEN,
                  .options = static_cast<std::uint8_t>(options),
@@ -137,6 +151,7 @@ void DurableSession::Open(const Logon& logon) {
                  .payload = std::as_bytes(std::span(logon.client_comp_id))},
                 {.type = NoteType::kLogon,
                  .code = static_cast<std::uint8_t>(logon.resets_numbers),
+                 .number = logon.next_expected,
                  .value = static_cast<std::uint64_t>(logon.heartbeat_seconds)});
 }
 
@@ -149,7 +164,17 @@ void DurableSession::OnOpened(const SessionEvent& event) {
   if (is_disconnected_) {
     return Disconnect();
   }
-  if (opening_number_ > event.next_in) {
+  const std::uint64_t next_expected = DecodeSessionNote(event.note).number;
+  if (const auto refusal = CheckNextExpected(next_expected, event.number)) {
+    // Without the reset, each attempt would raise our number until the client got in.
+    steps_.Submit({.kind = StepKind::CLOSE, .options = kStepNeedsReset});
+    RefuseInStream(event.number, refusal->text);
+    return Disconnect();
+  }
+  if (opening_number_ > event.next_in && next_expected != 0) {
+    // Our own NextExpectedMsgSeqNum takes the place of the ResendRequest.
+    static_cast<void>(inbound_.Hold(opening_number_, {}, services_.monotonic_ns));
+  } else if (opening_number_ > event.next_in) {
     HoldBehindGap(opening_number_, {});
   }
   opening_number_ = 0;
@@ -166,19 +191,22 @@ void DurableSession::OnRefused(const SessionEvent& event) {
   if (event.kind == SessionEventKind::REFUSED) {
     return RefuseLogon(context_.logon, RefusalOfOpen(event.reason), services_, context_.transport);
   }
-  const LogonRefusal refusal = {LogonFailure::kNeedsReset,
-                                TooLowText(event.next_in, opening_number_)};
-  outbound_.WriteLogout(event.number, {.type = NoteType::kLogout, .text = refusal.text});
-  RefuseLogon(context_.logon, refusal, services_, context_.transport);
+  RefuseInStream(event.number, TooLowText(event.next_in, opening_number_));
+}
+
+void DurableSession::RefuseInStream(std::uint64_t number, std::string text) {
+  outbound_.WriteLogout(number, {.type = NoteType::kLogout, .text = text});
+  RefuseLogon(context_.logon,
+              {.failure = LogonFailure::kNeedsReset,
+               .text = std::move(text),
+               .explain = Explain::kAlreadyDone},
+              services_, context_.transport);
 }
 
 void DurableSession::Reset(const Message& message) {
   Logon logon = context_.logon;
-  if (const std::optional<LogonRefusal> refusal = VerifyLogon(message, services_, logon)) {
+  if (const auto refusal = VerifyReset(message, services_, inbound_.next(), logon)) {
     LogOut(refusal->text);
-  } else if (logon.api_key != context_.logon.api_key ||
-             logon.is_drop_copy != context_.logon.is_drop_copy) {
-    LogOut("A Logon within a session must keep its API key and DropCopyFlag.");
   } else if (logon.cancels_own_orders != context_.logon.cancels_own_orders) {
     LogOut("A Logon within a session must keep its CancelOwnOrdersOnly (20004).");
   } else {
@@ -233,6 +261,7 @@ void DurableSession::OnTick() {
   if (is_disconnected_) {
     return;
   }
+  links_.Update(context_, steps_);
   const HeartbeatTimer::Due due = heartbeats_.Poll(services_.monotonic_ns);
   if (due == HeartbeatTimer::Due::kTimeout) {
     Count(services_.counters.heartbeat_timeouts);

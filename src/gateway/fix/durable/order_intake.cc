@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "base/assert.h"
@@ -24,6 +25,7 @@
 #include "gateway/shares/demand.h"
 #include "history/api/history.h"
 #include "history/api/session_messages.h"
+#include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/SessionEvent.h"
 #include "protocol/entry.h"
 #include "protocol/sessions.h"
@@ -65,13 +67,25 @@ bool OrderIntake::Admits(MsgType type) const {
                                            context_.services.monotonic_ns >= next_mass_status_ns_);
 }
 
+AccountId OrderIntake::AccountOf(const Message& request) const {
+  const AccountId own = context_.logon.account;
+  const bool is_status = request.type() == MsgType::kOrderStatusRequest ||
+                         request.type() == MsgType::kOrderMassStatusRequest;
+  if (!context_.logon.includes_sub_accounts || !is_status) {
+    return own;
+  }
+  const AccountId named(static_cast<std::uint64_t>(request.Int(tag::kAccount).value_or(0)));
+  return context_.services.keys.MainAccountOf(named) == own ? named : own;
+}
+
 void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_stale) {
   number_ = number;
+  account_ = AccountOf(request);
   RequestContext translation{.reference = context_.services.reference,
                              .partition = context_.services.partition,
                              .is_drop_copy = context_.logon.is_drop_copy,
                              .is_stale = is_stale,
-                             .account = context_.logon.account,
+                             .account = account_,
                              .chains = &chains_};
   if (context_.logon.only_cancels) {
     translation.why_only_cancels = "NOT_PERMITTED: only cancels while the Auth service is down";
@@ -91,6 +105,11 @@ void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_sta
     translation.is_over_limit = true;
     TranslateRequest(request, translation, step_);
   }
+  if (context_.logon.includes_sub_accounts && step_.kind() == StepKind::EXECUTE &&
+      request.Has(tag::kAccount)) {
+    // A drop copy executes only queries.
+    Decode<sbe::Query>(step_.payload()).header().account(account_.value());
+  }
   if (MayBeRepeated(request)) {
     steps_.Submit({.kind = StepKind::BARRIER});
     AwaitEngine(request);
@@ -106,10 +125,12 @@ void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_sta
 }
 
 void OrderIntake::SubmitStep(std::uint8_t options) {
+  const std::uint64_t account = account_.value();
+  const bool names_account = step_.kind() == StepKind::SEND && account_ != context_.logon.account;
   steps_.Submit({.kind = step_.kind(),
                  .options = options,
                  .number = number_,
-                 .payload = step_.payload(),
+                 .payload = names_account ? std::as_bytes(std::span(&account, 1)) : step_.payload(),
                  .note = step_.note()});
 }
 
@@ -175,7 +196,7 @@ void OrderIntake::FindEndedOrder() {
   if (context_.services.history == nullptr) {
     return done(OrderLookup{.order = std::nullopt, .is_complete = true});
   }
-  OrderName name(context_.logon.account, *DecodeRequestNote(step_.note()));
+  OrderName name(account_, *DecodeRequestNote(step_.note()));
   name.order_id = step_.order_id;
   context_.services.history->AskForOrders(lookup_position_, [done, name](const HistoryView& view) {
     done(OrderLookup{.order = FindNamedOrder(view, name), .is_complete = view.status().ok()});

@@ -50,6 +50,8 @@ class OrderIntake {
  private:
   enum class Awaited : std::uint8_t { kNothing, kEngine, kHistory };
 
+  // The account whose orders a request is about. Only a firm's drop copy can name another.
+  [[nodiscard]] AccountId AccountOf(const Message& request) const;
   void AwaitEngine(const Message& request);
   void SubmitStep(std::uint8_t options = 0);
   void FindEndedOrder();
@@ -67,6 +69,7 @@ class OrderIntake {
   std::function<void()> on_idle_;
   Awaited awaited_ = Awaited::kNothing;
   std::uint64_t number_ = 0;
+  AccountId account_;
   OrderStep step_;
   RequestChains chains_;
   std::int64_t next_mass_status_ns_ = 0;

@@ -22,6 +22,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/SessionEvent.h"
 #include "protocol/entry.h"
+#include "protocol/report_copy.h"
 #include "protocol/sessions.h"
 
 namespace lockstep::fix {
@@ -30,6 +31,11 @@ namespace {
 template <class Codec>
 bool HasTemplate(std::span<const std::byte> event) {
   return ReadMessageHeader(event).template_id == Codec::sbeTemplateId();
+}
+
+// The note of a COPY is a part of its report.
+SessionNote SessionNoteOf(const SessionEvent& event) {
+  return event.kind == SessionEventKind::COPY ? SessionNote() : DecodeSessionNote(event.note);
 }
 
 }  // namespace
@@ -65,7 +71,7 @@ void OutboundStream::OnEvent(std::span<const std::byte> event) {
     const SessionEvent decoded = DecodeSessionEvent(event);
     if (decoded.kind == SessionEventKind::CLOSED) {
       Disconnect();
-    } else if (const auto note = DecodeSessionNote(decoded.note); note.type == NoteType::kLogout) {
+    } else if (const auto note = SessionNoteOf(decoded); note.type == NoteType::kLogout) {
       WriteLogout(decoded.number, note);
     }
   }
@@ -127,15 +133,30 @@ void OutboundStream::WriteLive(std::span<const std::byte> event) {
 
 void OutboundStream::WriteLive(const SessionEvent& event) {
   if (event.kind == SessionEventKind::OPENED) {
-    gap_start_ = next_ = event.number;
-  }
-  if (event.number == next_) {
+    WriteLogon(event);
+  } else if (event.number == next_) {
     offset_ = event.Offset();
     WriteSessionEvent(event, 0);
   } else if (event.number != 0 || event.kind == SessionEventKind::CLOSED) {
     Disconnect();
   } else if (const auto note = DecodeSessionNote(event.note); note.type == NoteType::kStartResend) {
     StartResend(event, note);
+  }
+}
+
+void OutboundStream::WriteLogon(const SessionEvent& opened) {
+  gap_start_ = next_ = opened.number;
+  offset_ = opened.Offset();
+  const SessionNote logon = DecodeSessionNote(opened.note);
+  const std::uint64_t next_expected = logon.number;
+  const bool has_body = WriteSessionNote(logon, writer_);
+  if (next_expected != 0) {
+    writer_.Int(tag::kNextExpectedMsgSeqNum, opened.next_in);
+  }
+  FinishMessage(has_body, 0);
+  if (next_expected != 0 && next_expected < opened.number) {
+    ++pending_resends_;
+    StartResend(opened, {.type = NoteType::kStartResend, .number = next_expected});
   }
 }
 
@@ -224,7 +245,7 @@ void OutboundStream::WriteAgain(std::span<const std::byte> event) {
     return WriteAccountEvent(event, original_ns);
   }
   const SessionEvent decoded = DecodeSessionEvent(event);
-  const NoteType type = DecodeSessionNote(decoded.note).type;
+  const NoteType type = SessionNoteOf(decoded).type;
   if (!IsGapFilled(type)) {
     return WriteSessionEvent(decoded, original_ns);
   }
@@ -275,17 +296,24 @@ void OutboundStream::WriteAccountEvent(std::span<const std::byte> event, std::in
 
 void OutboundStream::WriteSessionEvent(const SessionEvent& event, std::int64_t original_ns) {
   FillGap();
-  FinishMessage(IsOrderMessage(event) ? WriteOrderMessage(event, context_.services.reference,
-                                                          writer_, states_.Take(event))
-                                      : WriteSessionNote(DecodeSessionNote(event.note), writer_),
-                original_ns);
+  FinishMessage(
+      event.kind == SessionEventKind::COPY
+          ? WriteExecutionReport(ReportCopy().Unpack(event), context_.services.reference, writer_)
+      : IsOrderMessage(event)
+          ? WriteOrderMessage(event, context_.services.reference, writer_, states_.Take(event))
+          : WriteSessionNote(DecodeSessionNote(event.note), writer_),
+      original_ns, event.sub_account);
 }
 
-void OutboundStream::FinishMessage(bool has_body, std::int64_t original_ns) {
+void OutboundStream::FinishMessage(bool has_body, std::int64_t original_ns,
+                                   std::uint64_t sub_account) {
   auto& counters = context_.services.counters;
   if (!has_body) {
     Count(counters.resends_failed);
     return Disconnect();
+  }
+  if (context_.logon.includes_sub_accounts && writer_.type() == MsgType::kExecutionReport) {
+    writer_.Int(tag::kAccount, sub_account != 0 ? sub_account : context_.logon.account.value());
   }
   Count(original_ns == 0 ? counters.private_events_sent : counters.messages_resent);
   Append(next_, original_ns);

@@ -1,7 +1,8 @@
 // The only writer of a durable session's messages: live ones from events, resent ones from history.
 //
 // A resend starts at its BARRIER's place among the events, and covers no later number. Later events
-// wait until it has ended, and so does the BARRIER of another resend.
+// wait until it has ended, and so does the BARRIER of another resend. The resend that a Logon's
+// NextExpectedMsgSeqNum asks for starts at OPENED.
 // Later events also wait while history looks up the order of an OrderCancelReject.
 // If a message cannot be written, the connection closes. The stream never fills a gap over a report.
 // Cost: no allocation unless events wait.
@@ -64,6 +65,8 @@ class OutboundStream {
   void WriteLive(std::span<const std::byte> event);
   void WriteLive(const SessionEvent& event);
 
+  void WriteLogon(const SessionEvent& opened);
+
   void StartResend(const SessionEvent& barrier, const SessionNote& range);
   void ReadWindow();
   void OnWindow(const Result<SessionWindow>& window);
@@ -76,7 +79,7 @@ class OutboundStream {
   // Each of these uses up next_. `original_ns` is 0 for a live message.
   void WriteAccountEvent(std::span<const std::byte> event, std::int64_t original_ns);
   void WriteSessionEvent(const SessionEvent& event, std::int64_t original_ns);
-  void FinishMessage(bool has_body, std::int64_t original_ns);
+  void FinishMessage(bool has_body, std::int64_t original_ns, std::uint64_t sub_account = 0);
 
   void FillGap();
   void Append(std::uint64_t number, std::int64_t original_ns);

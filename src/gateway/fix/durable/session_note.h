@@ -19,7 +19,7 @@ inline constexpr std::size_t kMaxNoteIdBytes = 128;
 // The values from 64 on belong to order requests (RequestType).
 enum class NoteType : std::uint8_t {
   kNone = 0,
-  kLogon = 1,           // code: 1 for ResetSeqNumFlag; value: HeartBtInt
+  kLogon = 1,           // code: 1 for ResetSeqNumFlag; number: the client's 789; value: HeartBtInt
   kLogout = 2,          // text
   kHeartbeat = 3,       // id: TestReqID
   kTestRequest = 4,     // id: TestReqID

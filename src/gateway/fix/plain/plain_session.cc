@@ -57,16 +57,35 @@ PlainSession::PlainSession(const SessionContext& context)
       writer_(context.logon.dialect),
       timer_(context.logon.heartbeat_seconds, context.services.monotonic_ns) {}
 
-void PlainSession::Start() {
+void PlainSession::Start() { AcceptLogon(logon()); }
+
+void PlainSession::AcceptLogon(const Logon& accepted) {
+  max_message_bytes_ = accepted.max_message_bytes;
   writer_.Begin(MsgType::kLogon)
       .Int(tag::kEncryptMethod, 0)
-      .Int(tag::kHeartBtInt, logon().heartbeat_seconds);
+      .Int(tag::kHeartBtInt, accepted.heartbeat_seconds);
   if (is_binance()) {
     writer_.Text(tag::kUuid, SessionUuid(services().node, context_.id));
-  } else if (logon().resets_numbers) {
+  } else if (accepted.resets_numbers) {
     writer_.Flag(tag::kResetSeqNumFlag, true);
   }
+  if (accepted.next_expected != 0) {
+    writer_.Int(tag::kNextExpectedMsgSeqNum, next_in_);
+  }
   Send();
+}
+
+void PlainSession::OnReset(const Message& message) {
+  Logon again = logon();
+  if (const auto refusal = VerifyReset(message, services(), next_in_, again)) {
+    return LogOut(refusal->text);
+  }
+  next_in_ = 2;
+  next_out_ = 1;
+  requested_from_ = 0;
+  timer_ = HeartbeatTimer(again.heartbeat_seconds, services().monotonic_ns);
+  AcceptLogon(again);
+  OnMessagesLost();  // a stock engine drops what was on its way when it reset
 }
 
 void PlainSession::OnTick() {
@@ -100,6 +119,11 @@ Intake PlainSession::OnMessage(const Message& message) {
     return Dispatch(message);  // the standard ignores the number of a reset
   }
   const auto number = static_cast<std::uint64_t>(*message.Int(tag::kMsgSeqNum));
+  if (!is_binance() && message.type() == MsgType::kLogon && number == 1 &&
+      message.Flag(tag::kResetSeqNumFlag) && !message.Flag(tag::kPossDupFlag)) {
+    OnReset(message);
+    return Intake::kTaken;
+  }
   if (number != next_in_) {
     OnOutOfSequence(message, number);
     return Intake::kTaken;
@@ -327,11 +351,17 @@ void PlainSession::Send() { SendAs(next_out_++, /*is_resent=*/false); }
 
 void PlainSession::SendAs(std::uint64_t number, bool is_resent) {
   const std::int64_t now_ns = services().machine_ns;
-  transport().output().Append(writer_.Finish({.sender = logon().server_comp_id,
-                                              .target = logon().client_comp_id,
-                                              .number = number,
-                                              .sending_time_ns = now_ns,
-                                              .original_time_ns = is_resent ? now_ns : 0}));
+  const std::string_view bytes = writer_.Finish({.sender = logon().server_comp_id,
+                                                 .target = logon().client_comp_id,
+                                                 .number = number,
+                                                 .sending_time_ns = now_ns,
+                                                 .original_time_ns = is_resent ? now_ns : 0});
+  if (bytes.size() > max_message_bytes_) {
+    next_out_ = number;
+    return LogOut("A message of " + std::to_string(bytes.size()) +
+                  " bytes exceeds your MaxMessageSize (383).");
+  }
+  transport().output().Append(bytes);
   timer_.OnSent(services().monotonic_ns);
 }
 

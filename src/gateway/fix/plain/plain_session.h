@@ -2,7 +2,8 @@
 // A derived class is the application: it gets only valid application messages, in sequence.
 //
 // A gap in the client's numbers ends a session of Binance's dialect. The standard dialect sends a
-// ResendRequest, and answers the client's ResendRequest with a gap fill.
+// ResendRequest, and answers the client's ResendRequest with a gap fill. It also lets a Logon with
+// ResetSeqNumFlag restart the numbers.
 // When the session ends, input stops at once, but output continues until the application
 // IsSettled. The Logout is the last message.
 // Threads: the loop thread.
@@ -49,7 +50,7 @@ class PlainSession : public Session {
 
   // Handles an application message. After kNotNow, the same message is offered again.
   [[nodiscard]] virtual Intake OnRequest(const Message& message) = 0;
-  // A gap fill has replaced messages that the client has missed. Standard dialect only.
+  // The client may have missed messages, because of a gap fill or a reset. Standard dialect only.
   virtual void OnMessagesLost() {}
   // For LimitResponse; nothing if the application has no subscriptions.
   [[nodiscard]] virtual std::optional<std::size_t> SubscriptionCount() const { return {}; }
@@ -74,6 +75,8 @@ class PlainSession : public Session {
   [[nodiscard]] bool CheckReceiveWindow(const Message& message);
   [[nodiscard]] bool CheckSendingTime(const Message& message);
 
+  void AcceptLogon(const Logon& accepted);
+  void OnReset(const Message& message);
   void OnOutOfSequence(const Message& message, std::uint64_t number);
   [[nodiscard]] Intake Dispatch(const Message& message);
   void OnResendRequest(const Message& message);
@@ -88,6 +91,7 @@ class PlainSession : public Session {
   State state_ = State::kActive;
   std::uint64_t next_in_ = 2;  // the Logon was 1
   std::uint64_t next_out_ = 1;
+  std::size_t max_message_bytes_ = SIZE_MAX;
   std::uint64_t requested_from_ = 0;  // BeginSeqNo of our last ResendRequest
   bool is_garbled_ = false;           // nothing readable has arrived since the last garbled bytes
   std::int64_t second_began_ns_ = 0;  // the interval that LimitResponse reports

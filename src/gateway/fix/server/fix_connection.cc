@@ -169,17 +169,23 @@ Intake Connection::OpenSession() {
     return Intake::kNotNow;
   }
   if (share != nullptr && logon_.IsDurable() && !share->HasDiskRoom(Lane::kUrgent)) {
-    Refuse({LogonFailure::kUnavailable, "Today's share of the disk is used up."});
+    Refuse({.failure = LogonFailure::kUnavailable,
+            .text = "Today's share of the disk is used up.",
+            .explain = Explain::kOnNumberOne});
     return Intake::kTaken;
   }
   const bool was_funded = share != nullptr && share->is_funded();
-  const auto kind = port() == Port::kOrder ? SessionKind::kFixOrders : SessionKind::kFixMarket;
+  const auto kind = port() == Port::kMarket ? SessionKind::kFixMarket
+                    : logon_.is_drop_copy   ? SessionKind::kFixDropCopy
+                                            : SessionKind::kFixOrders;
   if (!session_slot_.Acquire(share, kind, services_.limits.max_connections)) {
     if (share != nullptr && !was_funded && !has_checked_funds_) {
       has_checked_funds_ = share->CheckFunds();
       return Intake::kNotNow;
     }
-    Refuse({LogonFailure::kUnavailable, std::string(kTooManySessionsText)});
+    Refuse({.failure = LogonFailure::kUnavailable,
+            .text = std::string(kTooManySessionsText),
+            .explain = Explain::kOnNumberOne});
     return Intake::kTaken;
   }
   is_admitted_ = false;
@@ -206,7 +212,7 @@ Intake Connection::OpenSession() {
 
 bool Connection::UseUpSignature(const Message& logon) {
   return logon_.is_tls || loop_.recent_logons(port()).Admit(
-                              logon_.api_key + kSoh + SignedTextOf(logon), services_.monotonic_ns);
+                              logon_.api_key + kSoh + SignatureOf(logon), services_.monotonic_ns);
 }
 
 void Connection::OnUnreadable(Framing framing) {

@@ -44,9 +44,23 @@ constexpr std::int64_t kResponseModeOnlyAcks = 2;
 constexpr std::int64_t kFullReports = 1;
 constexpr std::int64_t kMaxLogonAgeNs = 60 * kNsPerSecond;
 constexpr int kMsToNsScale = 6;
+// No session message and no message of the order port is longer.
+constexpr std::size_t kMinMaxMessageBytes = 2'048;
 
-Verdict Malformed(std::string text) {
+Verdict Explained(LogonFailure failure, std::string text) {
+  return LogonRefusal{
+      .failure = failure, .text = std::move(text), .explain = Explain::kOnNumberOne};
+}
+
+Verdict Malformed(std::string text) { return Explained(LogonFailure::kMalformed, std::move(text)); }
+
+Verdict Misaddressed(std::string text) {
   return LogonRefusal{LogonFailure::kMalformed, std::move(text)};
+}
+
+std::uint64_t CountField(const Message& message, Tag field, std::int64_t if_absent = 0) {
+  return static_cast<std::uint64_t>(
+      std::max<std::int64_t>(message.Int(field).value_or(if_absent), 0));
 }
 
 bool IsCompId(std::string_view text, Dialect dialect) {
@@ -70,8 +84,10 @@ void ReadLogon(const Message& message, Logon& logon) {
   logon.dialect = message.Has(tag::kMessageHandling) ? Dialect::kBinance : Dialect::kStandard;
   logon.client_comp_id = message.Text(tag::kSenderCompId);
   logon.server_comp_id = message.Text(tag::kTargetCompId);
-  logon.number = static_cast<std::uint64_t>(
-      std::max<std::int64_t>(message.Int(tag::kMsgSeqNum).value_or(0), 0));
+  logon.number = CountField(message, tag::kMsgSeqNum);
+  logon.next_expected = CountField(message, tag::kNextExpectedMsgSeqNum);
+  logon.max_message_bytes = CountField(message, tag::kMaxMessageSize, INT64_MAX);
+  logon.includes_sub_accounts = message.Flag(tag::kIncludeSubAccounts);
   logon.heartbeat_seconds = message.Int(tag::kHeartBtInt).value_or(0);
   logon.resets_numbers = message.Flag(tag::kResetSeqNumFlag);
   logon.is_drop_copy = message.Flag(tag::kDropCopyFlag);
@@ -84,7 +100,7 @@ void ReadLogon(const Message& message, Logon& logon) {
 
 Verdict CheckLogonHeader(const Message& message, const Logon& logon, const Services& services) {
   if (message.Text(tag::kBeginString) != kFix44) {
-    return Malformed("BeginString (8) must be FIX.4.4.");
+    return Misaddressed("BeginString (8) must be FIX.4.4.");
   }
   if (const auto violation = Validate(message, logon.dialect)) {
     return Malformed(std::string(TextOf(violation->reason)) + " (" +
@@ -96,17 +112,47 @@ Verdict CheckLogonHeader(const Message& message, const Logon& logon, const Servi
     }
   }
   if (!IsCompId(logon.client_comp_id, logon.dialect)) {
-    return Malformed(logon.dialect == Dialect::kBinance
-                         ? "SenderCompID (49) must match ^[a-zA-Z0-9-_]{1,8}$."
-                         : "SenderCompID (49) must be 1 to 32 visible ASCII characters.");
+    return Misaddressed(logon.dialect == Dialect::kBinance
+                            ? "SenderCompID (49) must match ^[a-zA-Z0-9-_]{1,8}$."
+                            : "SenderCompID (49) must be 1 to 32 visible ASCII characters.");
   }
   if (const std::string own = OwnCompId(logon.dialect, services); logon.server_comp_id != own) {
-    return Malformed("TargetCompID (56) must be " + own + ".");
+    return Misaddressed("TargetCompID (56) must be " + own + ".");
   }
   if (logon.number != 1 && (logon.resets_numbers || !logon.IsDurable())) {
     return Malformed("MsgSeqNum (34) must be 1, because this Logon resets the numbers.");
   }
   return logon.number == 0 ? Malformed("MsgSeqNum (34) must be positive.") : std::nullopt;
+}
+
+// Whether NoMsgTypes lists the types that the client can receive, and `type` is not among them.
+bool CannotReceive(const Message& message, std::string_view type) {
+  bool has_list = false;
+  for (const Fields entry : message.Group(tag::kNoMsgTypes)) {
+    const bool is_received = entry.Char(tag::kMsgDirection) == 'R';
+    if (is_received && entry.Text(tag::kRefMsgType) == type) {
+      return false;
+    }
+    has_list = has_list || is_received;
+  }
+  return has_list;
+}
+
+Verdict CheckClientAbilities(const Message& message, const Logon& logon) {
+  if (message.Has(tag::kNextExpectedMsgSeqNum) && logon.next_expected == 0) {
+    return Malformed("NextExpectedMsgSeqNum (789) must be positive.");
+  }
+  if (logon.max_message_bytes < kMinMaxMessageBytes) {
+    return Malformed("MaxMessageSize (383) must be at least " +
+                     std::to_string(kMinMaxMessageBytes) + ".");
+  }
+  if (message.Flag(tag::kTestMessageIndicator)) {
+    return Malformed("TestMessageIndicator (464) must be N: there are no test sessions.");
+  }
+  if (logon.port == Port::kOrder && CannotReceive(message, "8")) {
+    return Malformed("NoMsgTypes (384) must list ExecutionReport among the received types.");
+  }
+  return std::nullopt;
 }
 
 Verdict CheckLogonOptions(const Message& message, const Logon& logon) {
@@ -132,12 +178,16 @@ Verdict CheckLogonOptions(const Message& message, const Logon& logon) {
       (logon.is_drop_copy || logon.cancels_on_disconnect || logon.follows_migrations)) {
     return Malformed("Tags 8013, 9406 and 20001 are for the order port.");
   }
-  return std::nullopt;
+  if (logon.port == Port::kMarket && logon.includes_sub_accounts) {
+    return Malformed("IncludeSubAccounts (20003) is for the order port.");
+  }
+  return CheckClientAbilities(message, logon);
 }
 
 // Requires a signature or a password. If the Logon has both, both must be right.
-bool ProvesKey(const Message& message, const KeyRecord* key, const Services& services) {
-  const std::string text = SignedTextOf(message);
+bool ProvesKey(const Message& message, std::string_view number, const KeyRecord* key,
+               const Services& services) {
+  const std::string text = SignedTextOf(message, number);
   const auto bytes = std::as_bytes(std::span(text));
   if (message.Has(tag::kPassword)) {
     // Gateways do not have the secret, so they compare signatures.
@@ -188,6 +238,22 @@ bool IsStaleOrderEntry(const KeyRecord& key, const Logon& logon) {
   return key.had_read && (key.permissions & kPermissionCancel) != 0 && !logon.is_drop_copy;
 }
 
+Verdict AuthorizeForFirm(const Logon& logon, const Services& services) {
+  if (!logon.is_drop_copy) {
+    return Malformed("IncludeSubAccounts (20003) requires a drop copy (9406).");
+  }
+  if (services.keys.MainAccountOf(logon.account) != logon.account) {
+    return Explained(LogonFailure::kPermission,
+                     "IncludeSubAccounts (20003) requires a key of the main account.");
+  }
+  if (services.reference.rules() < kRulesOfFirmDropCopies) {
+    return Explained(LogonFailure::kUnavailable, "IncludeSubAccounts (20003) needs rules " +
+                                                     std::to_string(kRulesOfFirmDropCopies) +
+                                                     ", which this cluster has not activated.");
+  }
+  return std::nullopt;
+}
+
 Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) {
   logon.account = key.account;
   if (logon.port == Port::kMarket) {
@@ -195,13 +261,12 @@ Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) 
   }
   logon.only_cancels = IsStaleOrderEntry(key, logon);
   if (((key.permissions & kPermissionRead) == 0 && !logon.only_cancels) || key.account.IsNone()) {
-    return LogonRefusal{LogonFailure::kPermission,
-                        "The order port needs an account's key with the READ permission."};
+    return Explained(LogonFailure::kPermission,
+                     "The order port needs an account's key with the READ permission.");
   }
   logon.is_drop_copy = logon.is_drop_copy || (!logon.only_cancels && !MayEnterOrders(key));
   if (logon.is_drop_copy && logon.cancels_on_disconnect) {
-    return LogonRefusal{LogonFailure::kPermission,
-                        "A drop copy cannot cancel on disconnect (8013)."};
+    return Explained(LogonFailure::kPermission, "A drop copy cannot cancel on disconnect (8013).");
   }
   if (logon.cancels_own_orders && services.reference.rules() < kRulesOfOrderGuards) {
     return LogonRefusal{LogonFailure::kUnavailable,
@@ -212,22 +277,12 @@ Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) 
                                                         std::to_string(kRulesOfSessions) +
                                                         ", which this cluster has not activated."};
   }
-  return std::nullopt;
+  return logon.includes_sub_accounts ? AuthorizeForFirm(logon, services) : std::nullopt;
 }
 
-}  // namespace
-
-std::string SignedTextOf(const Message& message) {
-  std::string text(message.Text(tag::kMsgType));
-  for (const Tag part :
-       {tag::kSenderCompId, tag::kTargetCompId, tag::kMsgSeqNum, tag::kSendingTime}) {
-    text.append(1, kSoh).append(message.Text(part));
-  }
-  return text;
-}
-
-std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& services,
-                                        Logon& logon) {
+// `other_number`: what the signature may cover in place of MsgSeqNum; empty: nothing.
+Verdict VerifyAnyLogon(const Message& message, const Services& services,
+                       std::string_view other_number, Logon& logon) {
   if (message.type() != MsgType::kLogon) {
     return Malformed("The first message must be a Logon.");
   }
@@ -249,8 +304,11 @@ std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& 
   }
   const auto key =
       logon.api_key.size() <= kMaxApiKeyBytes ? services.keys.Find(logon.api_key) : nullptr;
+  const bool is_proven =
+      ProvesKey(message, {}, key.get(), services) ||
+      (!other_number.empty() && ProvesKey(message, other_number, key.get(), services));
   // One response for all causes, so that a stranger cannot learn which keys exist.
-  if (!ProvesKey(message, key.get(), services) || !IsUsableFrom(key.get(), logon, services)) {
+  if (!is_proven || !IsUsableFrom(key.get(), logon, services)) {
     return LogonRefusal{LogonFailure::kCredentials, "Invalid API key, signature or IP address."};
   }
   if (Verdict refusal = CheckLogonTime(message, logon, services)) {
@@ -261,6 +319,57 @@ std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& 
                         "The exchange has restarted and is checking its API keys. Log on again."};
   }
   return Authorize(*key, services, logon);
+}
+
+}  // namespace
+
+std::string SignedTextOf(const Message& message, std::string_view number) {
+  std::string text(message.Text(tag::kMsgType));
+  for (const Tag part :
+       {tag::kSenderCompId, tag::kTargetCompId, tag::kMsgSeqNum, tag::kSendingTime}) {
+    text.append(1, kSoh).append(part == tag::kMsgSeqNum && !number.empty() ? number
+                                                                           : message.Text(part));
+  }
+  return text;
+}
+
+std::string SignatureOf(const Message& message) {
+  const auto bytes = Base64Decode(message.Text(tag::kRawData), Base64Form::kStandard);
+  return bytes ? std::string(reinterpret_cast<const char*>(bytes->data()), bytes->size()) : "";
+}
+
+std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& services,
+                                        Logon& logon) {
+  if (Verdict refusal = VerifyAnyLogon(message, services, {}, logon)) {
+    return refusal;
+  }
+  return logon.number == 1 ? CheckNextExpected(logon.next_expected, 1) : std::nullopt;
+}
+
+std::optional<LogonRefusal> VerifyReset(const Message& message, const Services& services,
+                                        std::uint64_t next_in, Logon& logon) {
+  const Logon first = logon;
+  if (Verdict refusal = VerifyAnyLogon(message, services, std::to_string(next_in), logon)) {
+    return refusal;
+  }
+  if (logon.api_key != first.api_key || logon.is_drop_copy != first.is_drop_copy ||
+      logon.includes_sub_accounts != first.includes_sub_accounts) {
+    return Malformed("A Logon within a session must keep its API key and tags 9406 and 20003.");
+  }
+  // quickfixgo fills in this field before it resets its numbers.
+  logon.next_expected = std::min<std::uint64_t>(logon.next_expected, 1);
+  return std::nullopt;
+}
+
+// quickfixgo counts our response too, so its value is one higher than the standard's.
+std::optional<LogonRefusal> CheckNextExpected(std::uint64_t next_expected, std::uint64_t next_out) {
+  if (next_expected <= next_out + 1) {
+    return std::nullopt;
+  }
+  return Explained(
+      LogonFailure::kNeedsReset,
+      fmt::format("NextExpectedMsgSeqNum (789) too high, expecting at most {} but received {}",
+                  next_out, next_expected));
 }
 
 bool IsStillAuthorized(const Logon& logon, const Services& services) {
@@ -288,9 +397,11 @@ void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& serv
            fmt::format("refused the Logon of {} from {}: {}",
                        is_printable ? logon.client_comp_id : "?", logon.peer, refusal.text),
            fmt::format("Logon failure {}", static_cast<int>(refusal.failure)));
-  // QuickFIX counts any Logout as the message that it has expected, and would skip a report.
-  const bool is_reset = logon.resets_numbers || logon.dialect == Dialect::kBinance;
-  if (is_reset && !logon.client_comp_id.empty() && !logon.server_comp_id.empty()) {
+  const bool is_safe = logon.resets_numbers || !logon.IsDurable() ||
+                       refusal.explain == Explain::kAlways ||
+                       (refusal.explain == Explain::kOnNumberOne && logon.number == 1);
+  if (is_safe && refusal.explain != Explain::kAlreadyDone && !logon.client_comp_id.empty() &&
+      !logon.server_comp_id.empty()) {
     MessageWriter writer(logon.dialect);
     std::uint64_t number = 0;
     const auto send = [&] {
