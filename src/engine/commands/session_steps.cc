@@ -60,6 +60,9 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   if (!IsWellFormedStep(step, account, state_.rules())) {
     return reporter_.Refuse(step, RejectReason::MALFORMED_COMMAND);
   }
+  if (step.kind == StepKind::LINK) {
+    return Link(step.payload);
+  }
   // The dead connections must close first, and that work is suspended.
   if (state_.suspended == SuspendedWork::kAll && HasDeadConnections()) {
     return step.kind == StepKind::CLOSE_ALL ? RejectReason::NONE
@@ -67,9 +70,6 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   }
   if (step.kind == StepKind::OPEN) {
     return Open(step);
-  }
-  if (step.kind == StepKind::LINK) {
-    return Link(step.payload);
   }
   if (step.kind == StepKind::CLOSE_ALL) {
     CloseAll();

@@ -242,7 +242,9 @@ Verdict AuthorizeForFirm(const Logon& logon, const Services& services) {
   if (!logon.is_drop_copy) {
     return Malformed("IncludeSubAccounts (20003) requires a drop copy (9406).");
   }
-  if (services.keys.MainAccountOf(logon.account) != logon.account) {
+  // The log has 32 bits for an owner's id.
+  if (services.keys.MainAccountOf(logon.account) != logon.account ||
+      logon.account.value() > UINT32_MAX) {
     return Explained(LogonFailure::kPermission,
                      "IncludeSubAccounts (20003) requires a key of the main account.");
   }
