@@ -14,7 +14,9 @@ constexpr std::size_t kMaxTransfers = 150;  // a node accepts bodies of up to 64
 }  // namespace
 
 TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls, ClusterWitness& witness)
-    : calls_(calls), witness_(witness) {
+    : calls_(calls),
+      witness_(witness),
+      shortfalls_(calls, [this](const std::string& source) { PollIfIdle(source); }) {
   if (calls_.MaySend()) {
     loop.Every(kTransferInterval, [this] { PollAll(); });
   }
@@ -31,10 +33,15 @@ void TransferDriver::PollAll() {
   if (clusters_.size() < 2) {
     return;
   }
+  shortfalls_.OnInterval(clusters_);
   for (const std::string& source : clusters_) {
-    if (polling_.insert(source).second) {
-      Poll(source, "");
-    }
+    PollIfIdle(source);
+  }
+}
+
+void TransferDriver::PollIfIdle(const std::string& source) {
+  if (polling_.insert(source).second) {
+    Poll(source, "");
   }
 }
 
@@ -57,6 +64,7 @@ void TransferDriver::Poll(const std::string& source, const std::string& target) 
         release();
         if (const auto list = ParseTransferList(body)) {
           OnList(source, target, *list);
+          shortfalls_.OnList(source, *list);
         }
       },
       [release](const std::string&) { release(); });
@@ -115,6 +123,7 @@ void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferR
     if (result.state == "CREDITED" || result.state == "REFUSED") {
       std::string& list = result.state == "CREDITED" ? credited : rejected;
       list.append(list.empty() ? "" : ",").append(std::to_string(result.number));
+      shortfalls_.OnReceived(batch.target, batch.source, result.number);
     }
   }
   const auto finish = [this, batch] { in_progress_.erase({batch.source, batch.target}); };

@@ -16,6 +16,7 @@
 
 #include "coordinator/cluster_witness.h"
 #include "coordinator/operator_calls.h"
+#include "coordinator/shortfall_driver.h"
 #include "net/io_thread.h"
 #include "protocol/text/transfer_list.h"
 #include "routing/partition_map.h"
@@ -40,6 +41,7 @@ class TransferDriver {
   };
 
   void PollAll();
+  void PollIfIdle(const std::string& source);
   void Poll(const std::string& source, const std::string& target);
   void OnList(const std::string& source, const std::string& target, const TransferList& list);
   void Deliver(const Batch& batch);
@@ -47,6 +49,7 @@ class TransferDriver {
 
   OperatorCalls& calls_;
   ClusterWitness& witness_;
+  ShortfallDriver shortfalls_;
   std::vector<std::string> clusters_;
   std::set<std::string> polling_;                              // sources with a poll in flight
   std::set<std::pair<std::string, std::string>> in_progress_;  // source and target

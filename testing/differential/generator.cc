@@ -677,7 +677,7 @@ Message Generator::RandomTransfer(const model::ModelEngine& model) {
                              .asset = asset,
                              .amount = amount,
                              .target = name,
-                             .may_be_less = static_cast<std::uint8_t>(random_.Between(0, 1)),
+                             .may_be_less = static_cast<std::uint8_t>(random_.Between(0, 2)),
                              .origin = RandomOrigin()});
   }
   const auto near = [&](std::uint64_t number) {

@@ -28,7 +28,11 @@ Step RequestNumbers::Change(Step step) {
   }
   sbe::CommandHeader header(SbeBuffer(step.message.data()), kMessageHeaderBytes,
                             step.message.size(), sbe::CommandHeader::sbeSchemaVersion());
-  const std::uint16_t may_transfer = random_.Chance(20) ? kCommandMayTransfer : std::uint16_t{0};
+  const std::uint16_t may_transfer =
+      random_.Chance(30) ? random_.Pick<std::uint16_t>(
+                               {kCommandMayTransfer, kCommandMayTransfer | kCommandReplaysShortfall,
+                                kCommandGivesUp})
+                         : std::uint16_t{0};
   header.flags(may_transfer);
   if (random_.Chance(50)) {
     return step;

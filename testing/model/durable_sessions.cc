@@ -172,9 +172,14 @@ void DurableSessions::Step(std::span<const std::byte> command) {
       session->needs_reset = step_.options == kStepNeedsReset;
       return Close(*session);
     case sbe::SessionStepKind::EXECUTE:
-      return ReadMessageHeader(step_.payload).template_id == sbe::Query::SBE_TEMPLATE_ID
-                 ? QueryOrders(*session, previous_next_in)
-                 : Execute(*session);
+      if (ReadMessageHeader(step_.payload).template_id == sbe::Query::SBE_TEMPLATE_ID) {
+        return QueryOrders(*session, previous_next_in);
+      }
+      Execute(*session);
+      if (engine_.outcome_.reason == FUNDS_MISSING && engine_.rules_ >= 9) {
+        session->next_in = previous_next_in;
+      }
+      return;
     default:
       return;
   }
@@ -340,6 +345,9 @@ void DurableSessions::Execute(DurableSession& session) {
   engine_.DispatchPayload(step_.payload);
   const std::uint16_t kind = ReadMessageHeader(step_.payload).template_id;
   const Outcome& outcome = engine_.outcome_;
+  if (outcome.reason == FUNDS_MISSING && engine_.rules_ >= 9) {
+    return;
+  }
   if (outcome.reason != NONE) {
     const Order* order = kind == sbe::CancelOrder::SBE_TEMPLATE_ID ? NamedOrder<sbe::CancelOrder>()
                          : kind == sbe::ReplaceOrder::SBE_TEMPLATE_ID

@@ -245,7 +245,13 @@ void ModelEngine::RespondToDuplicate(RememberedRequest& first, std::span<const s
   if (first.template_id != context_.template_id) {
     return Reject(REQUEST_ID_REUSED);
   }
-  if (first.outcome.reason != FUNDS_MISSING) {
+  const int flags =
+      rules_ >= 9 ? FieldAt<std::uint16_t>(command, sbe::CommandHeader::flagsEncodingOffset()) : 0;
+  if (first.outcome.reason == FUNDS_MISSING && (flags & 64) != 0) {
+    first.outcome.reason = INSUFFICIENT_BALANCE;
+    first.log_position = log_position_;
+  }
+  if (first.outcome.reason != FUNDS_MISSING || (flags & 32) != 0) {
     return events_.Replayed(ResponseAddress(), first);
   }
   RememberedRequest again = Execute(command);

@@ -477,7 +477,14 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   const Wide old_lock = LockFor(symbol, before, before.leaves);
   const Wide new_lock = LockFor(symbol, after, after.leaves);
   if (new_lock > LockedIn(symbol, before).free + old_lock) {
-    return Reject(INSUFFICIENT_BALANCE, before.id);
+    const Wide missing = new_lock - old_lock - LockedIn(symbol, before).free;
+    if (!context_.may_transfer || rules_ < 9 || missing > limits::kMaxAmount) {
+      return Reject(INSUFFICIENT_BALANCE, before.id);
+    }
+    events_.FundsMissing(AddressOf(context_.account, 0),
+                         before.IsBuy() ? symbol.quote_asset : symbol.base_asset,
+                         static_cast<std::int64_t>(missing));
+    return Reject(FUNDS_MISSING, before.id);
   }
   if ((new_price || after.leaves > before.leaves) && IsLevelFull(symbol, after, before.id)) {
     return Reject(QUANTITY_TOO_LARGE, before.id);

@@ -67,6 +67,9 @@ void ModelEngine::TransferOut(std::span<const std::byte> command) {
   if (codec.mayBeLess() != 0) {
     amount = std::min(amount, free);
   }
+  if (codec.mayBeLess() == 2 && rules_ >= 9) {
+    amount = (amount + free) / 2;
+  }
   if (amount == 0 || amount > free) {
     return Reject(INSUFFICIENT_BALANCE);
   }

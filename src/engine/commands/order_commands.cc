@@ -316,6 +316,11 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
     reason = CheckIcebergReplacement(state_, slot, replacement);
   }
   if (reason != RejectReason::NONE) {
+    if (reason == RejectReason::INSUFFICIENT_BALANCE && state_.rules() >= kRulesOfFundedSessions &&
+        current_.context.MayTransfer(state_.rules()) &&
+        ReportShortfall(order.side, replacement.extra_lock)) {
+      reason = RejectReason::FUNDS_MISSING;
+    }
     return reporter_.RejectOrder(reason, client_id, slot);
   }
 

@@ -43,7 +43,8 @@ bool SessionOrders::CanExecute(std::span<const std::byte> command) {
 RejectReason SessionOrders::Execute(const TableKey& session, const SessionStep& step) {
   current_.context.template_id = ReadMessageHeader(step.payload).template_id;
   const RejectReason reason = Run(session, step);
-  if (reason != RejectReason::NONE) {
+  if (reason != RejectReason::NONE &&
+      (reason != RejectReason::FUNDS_MISSING || state_.rules() < kRulesOfFundedSessions)) {
     SendRejection(session, step, reason);
   }
   return reason;

@@ -88,12 +88,17 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
     reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
     return RejectReason::NONE;
   }
+  const ConnectionRow before = *connection;
   table->connections.Update(
       connection, {.next_in = std::max({connection->next_in, step.number + 1, step.next_in}),
                    .place = connection->place});
 
   if (step.kind == StepKind::EXECUTE) {
-    return orders_.Execute(session, step);
+    const RejectReason reason = orders_.Execute(session, step);
+    if (reason == RejectReason::FUNDS_MISSING && state_.rules() >= kRulesOfFundedSessions) {
+      table->connections.Update(connection, before);  // the gateway repeats the step
+    }
+    return reason;
   }
   if (step.kind == StepKind::SEND || (step.kind == StepKind::CLOSE && !step.note.empty())) {
     reporter_.Send(session,

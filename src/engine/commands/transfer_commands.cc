@@ -86,7 +86,10 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   }
   ++state_.customers.Payments(account).transfers;
   pair = pair == 0 ? state_.transfers.AddPair(target) : pair;
-  const std::int64_t amount = std::min(free, codec.amount());
+  std::int64_t amount = std::min(free, codec.amount());
+  if (codec.mayBeLess() == kTransferSplitsRest && state_.rules() >= kRulesOfFundedSessions) {
+    amount += (free - amount) / 2;
+  }
   const std::uint64_t id_floor = TimelineOf(state_).id_floor;
   const auto tag = static_cast<std::uint16_t>(id_floor == 0 ? 0 : id_floor % UINT16_MAX + 1);
   const std::uint64_t number =

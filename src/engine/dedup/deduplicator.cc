@@ -1,6 +1,7 @@
 #include "engine/dedup/deduplicator.h"
 
 #include "protocol/request_window.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -26,10 +27,20 @@ Deduplicator::Verdict Accepted(RequestOutcome* outcome) {
 
 Deduplicator::Verdict Rejected(RejectReason reason) { return {nullptr, false, reason}; }
 
-Deduplicator::Verdict Repeated(const CommandContext& command, RequestOutcome& first) {
-  return first.template_id != command.template_id
-             ? Rejected(RejectReason::REQUEST_ID_REUSED)
-             : Deduplicator::Verdict{&first, IsUndecided(first), RejectReason::NONE};
+Deduplicator::Verdict Repeated(const EngineState& state, const CommandContext& command,
+                               RequestOutcome& first) {
+  if (first.template_id != command.template_id) {
+    return Rejected(RejectReason::REQUEST_ID_REUSED);
+  }
+  if (first.reason != RejectReason::FUNDS_MISSING || state.rules() < kRulesOfFundedSessions) {
+    return {&first, IsUndecided(first), RejectReason::NONE};
+  }
+  if ((command.flags & kCommandGivesUp) != 0) {
+    first.reason = RejectReason::INSUFFICIENT_BALANCE;
+    first.log_position = state.clock.log_position;  // a migration copies the results by position
+  }
+  return {&first, (command.flags & (kCommandGivesUp | kCommandReplaysShortfall)) == 0,
+          RejectReason::NONE};
 }
 
 }  // namespace
@@ -132,7 +143,7 @@ Deduplicator::Verdict Deduplicator::AdmitUnderRules0(const CommandContext& comma
       table_.MakeRoom(state_.clock.now_ns, kForgetPerCommand, state_.Capacity(Pool::kRequests));
   const auto [known, vacancy] = FindInTable(command, hash);
   if (known != nullptr) {
-    return Repeated(command, known->outcome);
+    return Repeated(state_, command, known->outcome);
   }
   return has_room ? Accepted(Remember(command, hash, vacancy, RequestQuota::kNobody))
                   : Rejected(RejectReason::REQUEST_TABLE_FULL);
@@ -162,7 +173,7 @@ Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, c
     if (IsUndecided(known->outcome)) {
       table_.NotePosition(*known, state_.clock.log_position);
     }
-    return Repeated(command, known->outcome);
+    return Repeated(state_, command, known->outcome);
   }
   if (has_number) {
     return AdmitSequenced(command, hashes.series, part);
@@ -196,7 +207,7 @@ Deduplicator::Verdict Deduplicator::AdmitSequenced(const CommandContext& command
     case SequencedRequests::Verdict::kNew:
       return Accepted(outcome);
     case SequencedRequests::Verdict::kDone:
-      return Repeated(command, *outcome);
+      return Repeated(state_, command, *outcome);
     case SequencedRequests::Verdict::kTooOld:
       return Rejected(RejectReason::REQUEST_ID_TOO_OLD);
     case SequencedRequests::Verdict::kFull:

@@ -114,6 +114,7 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       auto report = Decode<sbe::TransferReport>(event.message());
       outcome.transfer = {
           .number = report.number(), .next = report.nextNumber(), .state = report.state()};
+      outcome.count = static_cast<std::uint64_t>(report.amount());
       return outcome;
     }
     case sbe::MoveReport::sbeTemplateId():
@@ -296,7 +297,7 @@ void AdminExecutor::Complete(Actions::Place action) {
     if (!error && action->action.explain) {
       error = action->action.explain(*outcome);
     }
-    if (!error && outcome->reason != sbe::RejectReason::NONE) {
+    if (!error && outcome->reason != sbe::RejectReason::NONE && !action->action.tolerates_rejects) {
       error = MakeAdminError(outcome->reason, action->action.what);
     }
   }

@@ -279,7 +279,8 @@ class AdminGateway::Impl final : public HttpHandler {
                                .id = call.identity.request_id,
                                .account = call.identity.account,
                                .main_account = keys_.MainAccountOf(call.identity.account),
-                               .received_ns = call.received_ns},
+                               .received_ns = call.received_ns,
+                               .partition = partition_},
                               reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {

@@ -31,6 +31,7 @@
 #include "protocol/text/json_writer.h"
 #include "protocol/text/migration_state.h"
 #include "protocol/text/transfer_list.h"
+#include "routing/shortfall_board.h"
 
 namespace lockstep {
 
@@ -118,8 +119,11 @@ void AdminReads::Transfers(const ApiCall& call, ParameterReader& reader) {
     return;
   }
   if (!queries_.QueryTransfers(
-          AccountId(), cluster, call.received_ns, [call](const QueryResponse& result) {
-            call.reply->Send({.status = 200, .body = ToJson(result.transfers)});
+          AccountId(), cluster, call.received_ns, [this, call](const QueryResponse& result) {
+            TransferList list = result.transfers;
+            list.has_shortfalls =
+                partition_ != nullptr && partition_->shortfalls().Poll(clock_.WallNs());
+            call.reply->Send({.status = 200, .body = ToJson(list)});
           })) {
     call.Reject(MakeError(ErrorKind::kBusy));
   }

@@ -31,6 +31,7 @@ class AdminReads {
         audit_(deps.audit),
         history_(deps.history),
         customers_(deps.customers),
+        partition_(deps.partition),
         loop_(loop),
         process_(static_cast<std::uint64_t>(deps.clock.WallNs())) {}
 
@@ -54,6 +55,7 @@ class AdminReads {
   AuditLog& audit_;
   const AdminGateway::HistoryReader history_;
   const CustomerLimits customers_;
+  const PartitionView* const partition_;  // null: there are no other clusters
   IoThread& loop_;
   const std::uint64_t process_;  // unique among the cluster's processes
 };

@@ -346,6 +346,9 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
 }
 
 void Session::OnPrivateEvent(const PrivateEvent& event) {
+  if (commands_.funded().Intercept(event)) {
+    return;
+  }
   const bool is_due_work = event.command_index == kDueWorkIndex;
   if (is_due_work && event.template_id == sbe::CancelAllReport::sbeTemplateId()) {
     if ((commands_.OnCancelAllEnd(event) || event.own) && state_ == State::kActive) {
@@ -426,6 +429,7 @@ bool Session::OnTick() {
   CheckKeyStillValid();
   commands_.GuardAccount();
   EndMigratedSubscriptions();
+  commands_.funded().OnTick();
   commands_.SendHeld();  // the ring may have room now
   if (state_ == State::kActive && now_ns - last_received_ns_ >= services_.limits.idle_timeout_ns) {
     Count(services_.counters.heartbeat_timeouts);

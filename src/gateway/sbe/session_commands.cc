@@ -275,7 +275,7 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
     }
   }
   const auto written = services_.in_flight.Send(
-      command, [&] { return services_.ingress.SubmitCommand(message, from, received_ns); },
+      command, [&] { return funded_.Submit(message, from, received_ns, services_.rules); },
       only_in);
   switch (written) {
     case CommandsInFlight::Written::kYes:
@@ -301,6 +301,17 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
   }
   Count(services_.counters.commands_accepted);
   return SendResult::kDone;
+}
+
+WrittenCommand* SessionCommands::FindWaiting(RequestId& id) {
+  const auto command = std::ranges::find(commands_, id, &SentCommand::request_id);
+  // An order must not follow its session's cancel on disconnect.
+  return command == commands_.end() || session_.state() != Session::State::kActive ? nullptr
+                                                                                   : &*command;
+}
+
+void SessionCommands::OnGivenUp(const PrivateEvent& rejection) {
+  session_.OnPrivateEvent(rejection);
 }
 
 void SessionCommands::HandleResendFlag(std::span<const std::byte> message) {
@@ -358,7 +369,7 @@ void SessionCommands::ReleaseFromSeries(const SentCommand& command) {
 
 // A session's commands reach the engine in the order sent, so a command's first event responds to
 // the oldest command with that request id. That is nearly always the first in the table: only
-// commands that never reached the engine precede it, and a CancelAll until its report. The events
+// commands that never reached the engine or wait for funds precede it, and a CancelAll until its report. The events
 // of a command in its own entry share one log position and command index.
 void SessionCommands::OnCommandEvent(const PrivateEvent& event) {
   const bool is_report = event.template_id == sbe::CancelAllReport::sbeTemplateId();

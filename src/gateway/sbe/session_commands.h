@@ -3,6 +3,7 @@
 //
 // Commands reach the ring in the order received. A command that waits for the audit log, or a
 // sequenced request that waits for its series or for room in the ring, holds back all later ones.
+// A command that waits for funds from another cluster does not (funding/funded_commands.h).
 //
 // Lifetime: a member of its Session.
 // Threads: the gateway's I/O thread.
@@ -20,6 +21,7 @@
 #include "base/status.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
+#include "gateway/funding/funded_commands.h"
 #include "gateway/sbe/held_queries.h"
 #include "gateway/sbe/session_services.h"
 #include "protocol/request_window.h"
@@ -34,10 +36,20 @@ struct SentCommand : WrittenCommand {
   bool is_sequenced = false;
 };
 
-class SessionCommands final : private CommandTable<SentCommand>::User, private HeldQueries::Sender {
+class SessionCommands final : private CommandTable<SentCommand>::User,
+                              private HeldQueries::Sender,
+                              private FundedCommands::User {
  public:
   SessionCommands(Session& session, SessionServices& services)
-      : session_(session), services_(services), commands_(services.in_flight, *this) {}
+      : session_(session),
+        services_(services),
+        commands_(services.in_flight, *this),
+        funded_({.partition = services.partition,
+                 .clock = services.clock,
+                 .ingress = services.ingress,
+                 .in_flight = services.in_flight,
+                 .has_client_ids = true},
+                *this) {}
   ~SessionCommands() override;
   SessionCommands(const SessionCommands&) = delete;
   SessionCommands& operator=(const SessionCommands&) = delete;
@@ -79,6 +91,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   // They may come from other connections, so this cannot wait for a command.
   void GuardAccount();
 
+  [[nodiscard]] FundedCommands& funded() { return funded_; }
   [[nodiscard]] std::size_t queries() const { return queries_; }
   // The number of outstanding commands and queries.
   [[nodiscard]] std::size_t InFlightCount() const {
@@ -88,6 +101,8 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
  private:
   void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
   void OnReleased(std::span<std::byte> query, std::int64_t received_ns, bool may_serve) override;
+  [[nodiscard]] WrittenCommand* FindWaiting(RequestId& id) override;
+  void OnGivenUp(const PrivateEvent& rejection) override;
   void SubmitQuery(std::span<std::byte> message, std::int64_t received_ns);
   // Redirects a message that this node cannot serve.
   void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
@@ -117,6 +132,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   Session& session_;
   SessionServices& services_;
   CommandTable<SentCommand> commands_;
+  FundedCommands funded_;
   // Position, command index and template of the last answered command.
   std::int64_t answered_position_ = -1;
   std::uint16_t answered_command_index_ = 0;

@@ -187,6 +187,10 @@ AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
       return MakeBalanceAdjustment(request, reader, reference);
     case AdminEndpointId::kTransfer:
       return MakeTransfer(request, reader, reference);
+    case AdminEndpointId::kShortfalls:
+      return MakeShortfallStep(request, reader);
+    case AdminEndpointId::kTransfersOut:
+      return MakeTransfersOut(request, reader);
     case AdminEndpointId::kTransfersIn:
       return MakeTransfersIn(request, reader);
     case AdminEndpointId::kTransfersEnd:

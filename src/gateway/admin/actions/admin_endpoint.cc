@@ -42,6 +42,8 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kDeposit, kPost, "/admin/v1/deposit", "DEPOSIT", 0, Scope::kCluster},
     AdminEndpoint{Id::kWithdraw, kPost, "/admin/v1/withdrawal", "WITHDRAW", 0, Scope::kCluster},
     AdminEndpoint{Id::kTransfer, kPost, "/admin/v1/transfer", "TRANSFER"},
+    AdminEndpoint{Id::kShortfalls, kPost, "/admin/v1/transfers/shortfalls", "SHORTFALLS"},
+    AdminEndpoint{Id::kTransfersOut, kPost, "/admin/v1/transfers/out", "TRANSFERS_OUT"},
     AdminEndpoint{Id::kTransfersIn, kPost, "/admin/v1/transfers/in", "TRANSFERS_IN"},
     AdminEndpoint{Id::kTransfersEnd, kPost, "/admin/v1/transfers/end", "TRANSFERS_END"},
     AdminEndpoint{Id::kMigrationStep, kPost, "/admin/v1/moves/step", "MOVE_SYMBOL"},

@@ -8,9 +8,13 @@
 #include <vector>
 
 #include "gateway/admin/actions/admin_requests.h"
+#include "lockstep_sbe/TransferOut.h"
 #include "lockstep_sbe/TransferState.h"
+#include "protocol/text/shortfall_list.h"
 #include "protocol/text/transfer_list.h"
 #include "protocol/transfers.h"
+#include "routing/partition_view.h"
+#include "routing/shortfall_board.h"
 
 namespace lockstep {
 namespace {
@@ -82,6 +86,58 @@ AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
     json.DecimalField("amount", amount, asset.scale);
     json.Field("to", to);
     json.Field("number", outcomes.front().transfer.number);
+  };
+  return action;
+}
+
+AdminAction MakeShortfallStep(const ActionRequest& request, ParameterReader& reader) {
+  AdminAction action;
+  action.write_response = [request, arrived = ReadNumbers(reader, "arrived"),
+                           empty = ReadNumbers(reader, "empty")](JsonWriter& json,
+                                                                 const Outcomes&) {
+    if (request.partition == nullptr) {
+      return WriteShortfallList(json, {});
+    }
+    ShortfallBoard& board = request.partition->shortfalls();
+    for (const std::uint64_t id : arrived) {
+      board.End(id, true);
+    }
+    for (const std::uint64_t id : empty) {
+      board.End(id, false);
+    }
+    WriteShortfallList(json, arrived.empty() && empty.empty() ? board.Take(request.received_ns)
+                                                              : std::vector<WalletShortfall>());
+  };
+  return action;
+}
+
+AdminAction MakeTransfersOut(const ActionRequest& request, ParameterReader& reader) {
+  const std::string target = ReadCluster(reader, "target");
+  const auto list = ParseShortfallList(reader.Mandatory("list"));
+  if (!list || list->size() > kMaxTransfers) {
+    reader.Fail(ErrorKind::kInvalidJsonParameter, "list");
+  }
+  if (reader.failed()) {
+    return {};
+  }
+  AdminAction action;
+  for (const WalletShortfall& shortfall : *list) {
+    // Without the operators' mark, so that it waits for a reconciliation like a customer's transfer.
+    const auto fill = [&](sbe::TransferOut& codec) {
+      codec.amount(shortfall.units).asset(shortfall.asset);
+      codec.mayBeLess(shortfall.splits ? kTransferSplitsRest : 1).putTarget(target);
+    };
+    action.steps.push_back({.command = AdminCommand::Of<sbe::TransferOut>(
+                                StepId(request.id, action.steps.size()), fill),
+                            .account = AccountId(shortfall.account)});
+  }
+  action.tolerates_rejects = true;
+  action.write_response = [](JsonWriter& json, const Outcomes& outcomes) {
+    json.ObjectsField("results", outcomes, [&](const StepOutcome& outcome) {
+      json.Field("number", outcome.transfer.number);
+      json.Field("units", outcome.count);
+      json.Field("state", outcome.reason == sbe::RejectReason::NONE ? "SENT" : "REFUSED");
+    });
   };
   return action;
 }

@@ -29,6 +29,7 @@
 #include "gateway/fix/plain/plain_session.h"
 #include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/session/fix_services.h"
+#include "gateway/funding/funded_commands.h"
 #include "gateway/ingress_adapter.h"
 #include "gateway/shares/demand.h"
 #include "gateway/shares/order_allowance.h"
@@ -96,7 +97,9 @@ RejectedAction ActionOf(MsgType type) {
   return type == MsgType::kOrderAmendRequest ? RejectedAction::kAmend : RejectedAction::kPlace;
 }
 
-class OrderSession final : public PlainSession, private CommandTable<PendingRequest>::User {
+class OrderSession final : public PlainSession,
+                           private CommandTable<PendingRequest>::User,
+                           private FundedCommands::User {
  public:
   explicit OrderSession(const SessionContext& context)
       : PlainSession(context),
@@ -104,13 +107,32 @@ class OrderSession final : public PlainSession, private CommandTable<PendingRequ
         epoch_(services().in_flight.ingress_epoch()),
         translator_(services().reference, services().partition),
         pending_(services().in_flight, *this),
-        answered_(pending_.end()) {}
+        answered_(pending_.end()),
+        funded_({.partition = services().partition,
+                 .clock = services().clock,
+                 .ingress = services().ingress,
+                 .in_flight = services().in_flight,
+                 .has_client_ids = false},
+                *this) {}
 
   void Start() override {
     PlainSession::Start();
     if (!logon().only_own_responses) {
       services().egress.Join(id_, logon().account);
     }
+  }
+  void OnTick() override {
+    funded_.OnTick();
+    RemoveAnswered();
+    PlainSession::OnTick();
+  }
+  void End(EndCause cause) override {
+    funded_.Stop();
+    PlainSession::End(cause);
+  }
+  void OnClosed() override {
+    funded_.Stop();
+    PlainSession::OnClosed();
   }
   void OnPrivateEvent(const PrivateEvent& event) override;
   // The publisher delivers all events of an entry before it flushes.
@@ -125,6 +147,8 @@ class OrderSession final : public PlainSession, private CommandTable<PendingRequ
 
   [[nodiscard]] Intake OnRequest(const Message& message) override;
   void OnResolution(Resolution resolution, Table::Commands& requests) override;
+  [[nodiscard]] WrittenCommand* FindWaiting(RequestId& id) override;
+  void OnGivenUp(const PrivateEvent& rejection) override { OnPrivateEvent(rejection); }
 
   // Overwrites `command` if only the new order of an XCN remains.
   [[nodiscard]] Intake SubmitRestricted(const Message& message, CommandBytes& command);
@@ -149,11 +173,12 @@ class OrderSession final : public PlainSession, private CommandTable<PendingRequ
 
   const SessionId id_;
   const std::uint64_t epoch_;  // a command in a later epoch could overtake a lost one
-  // No command is retried, so more of them may be in flight than the engine remembers of a series.
+  // No id is used twice, so more commands may be in flight than the engine remembers of a series.
   RequestId next_id_{.high = RandomSeries(), .low = 1};
   RequestTranslator translator_;
   Table pending_;
   Table::Place answered_;  // the request whose events are arriving
+  FundedCommands funded_;
   StatusQuery query_;
   // Clients expect a new list's ListStatus first, but the engine reports the legs before it.
   std::vector<std::vector<std::byte>> held_legs_;
@@ -223,7 +248,12 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
   }
   const auto request = pending_.Add();
   const auto written = shared.in_flight.Send(
-      *request, [&] { return shared.Submit(command.bytes(), origin); }, epoch_);
+      *request,
+      [&] {
+        return shared.CountWrite(
+            funded_.Submit(command.bytes(), origin, shared.wall_ns, shared.reference.rules()));
+      },
+      epoch_);
   if (written == CommandsInFlight::Written::kRingFull) {
     if (allowance != nullptr) {
       allowance->Return(orders, shared.wall_ns);
@@ -244,6 +274,15 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
     RefuseCancel(*request, *cancel_error);
   }
   return Intake::kTaken;
+}
+
+WrittenCommand* OrderSession::FindWaiting(RequestId& id) {
+  const auto request = std::ranges::find(pending_, id.low, &PendingRequest::number);
+  if (request == pending_.end()) {
+    return nullptr;
+  }
+  request->number = id.low = next_id_.low++;  // the series may have left the old number behind
+  return &*request;
 }
 
 void OrderSession::RefuseMessage(const Message& message, const ApiError& error) {
@@ -317,6 +356,9 @@ void OrderSession::OnQueryResponse(const PrivateEvent& event) {
 }
 
 void OrderSession::OnPrivateEvent(const PrivateEvent& event) {
+  if (funded_.Intercept(event)) {
+    return;
+  }
   if (event.is_query_response) {
     return OnQueryResponse(event);
   }

@@ -217,6 +217,9 @@ void DurableSession::Reset(const Message& message) {
 // ---- events and time ----
 
 void DurableSession::OnPrivateEvent(const PrivateEvent& event) {
+  if (steps_.Intercept(event)) {
+    return;
+  }
   if (event.account != context_.logon.account) {
     return;
   }

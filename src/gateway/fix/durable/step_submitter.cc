@@ -2,15 +2,20 @@
 
 #include <array>
 #include <cstddef>
+#include <cstdint>
+#include <ranges>
 #include <span>
 
 #include "base/limits.h"
 #include "gateway/fix/durable/session_note.h"
+#include "lockstep_sbe/FundsMissing.h"
 #include "protocol/sessions.h"
+#include "protocol/transfers.h"
 
 namespace lockstep::fix {
 
 void StepSubmitter::Submit(SessionStep step) {
+  is_leaving_ = is_leaving_ || (step.kind == StepKind::CLOSE && step.number == 0);
   if (is_closed_) {
     return;
   }
@@ -18,7 +23,7 @@ void StepSubmitter::Submit(SessionStep step) {
   step.connection = connection_;
   std::array<std::byte, limits::kMaxCommandBytes> buffer;
   const std::span<std::byte> command = EncodeSessionStep(step, buffer);
-  if (!backlog_.empty() || !services_.Submit(command, origin_)) {
+  if (!backlog_.empty() || !Write(command)) {
     backlog_.emplace_back(command.begin(), command.end());
   }
 }
@@ -31,7 +36,7 @@ void StepSubmitter::Submit(SessionStep step, const SessionNote& note) {
 }
 
 bool StepSubmitter::Retry() {
-  while (!backlog_.empty() && services_.Submit(backlog_.front(), origin_)) {
+  while (!backlog_.empty() && Write(backlog_.front())) {
     backlog_.pop_front();
   }
   return backlog_.empty();
@@ -40,6 +45,80 @@ bool StepSubmitter::Retry() {
 void StepSubmitter::Abandon() {
   is_closed_ = true;
   backlog_.clear();
+  sent_.Clear();
+}
+
+bool StepSubmitter::Write(std::span<std::byte> command) {
+  fetches_funds_ =
+      fetches_funds_ || CanFetchFunds(services_.partition, services_.reference.rules());
+  if (fetches_funds_) {
+    return WriteAndCopy(command);
+  }
+  sent_.NoteTime(services_.wall_ns);
+  return services_.Submit(command, origin_);
+}
+
+bool StepSubmitter::WriteAndCopy(std::span<std::byte> command) {
+  const SessionStep step = DecodeSessionStep(command);
+  bool may_wait = step.kind == StepKind::EXECUTE && step.number != 0 && !is_leaving_ &&
+                  MayLackFunds(step.payload);
+  if (!sent_.empty()) {
+    // The engine would not refuse these steps, so they could overtake an order that lacks funds.
+    if (step.number == 0 || step.kind == StepKind::OPEN || sent_.all().size() >= window_) {
+      return false;
+    }
+  } else if (wait_ && may_wait) {
+    const FundsWait::Progress progress = wait_->Check(services_.wall_ns);
+    if (progress == FundsWait::Progress::kUnderWay) {
+      return false;
+    }
+    may_wait = progress == FundsWait::Progress::kArrived;
+  }
+  Origin from = origin_;
+  from.flags |= may_wait ? kCommandMayTransfer : std::uint16_t{0};
+  if (!services_.Submit(command, from, sent_.NextStamp(services_.wall_ns))) {
+    return false;
+  }
+  if (may_wait || !sent_.empty()) {
+    sent_.Add(command).may_wait = may_wait;
+  } else {
+    wait_.reset();
+  }
+  return true;
+}
+
+bool StepSubmitter::OnEvent(const PrivateEvent& event) {
+  const std::int64_t stamp = CommandStampOf(event);
+  if (stamp != 0 && stamp <= taken_back_stamp_) {
+    return event.template_id == sbe::SessionEvent::sbeTemplateId() &&
+           DecodeSessionEvent(event.message()).kind == SessionEventKind::REFUSED;
+  }
+  if (sent_.SkipTo(stamp) != nullptr) {
+    if (event.template_id == sbe::FundsMissing::sbeTemplateId()) {
+      if (!wait_) {
+        wait_.emplace(services_.partition->shortfalls(), services_.wall_ns);
+      }
+      wait_->Ask(event.message(), services_.wall_ns);
+      TakeBackSent();
+      return true;
+    }
+    wait_.reset();
+    sent_.RemoveFirst();
+    ++window_;
+  }
+  while (!sent_.empty() && !sent_.all().front().may_wait) {
+    sent_.RemoveFirst();
+  }
+  return false;
+}
+
+void StepSubmitter::TakeBackSent() {
+  taken_back_stamp_ = sent_.all().back().stamp;
+  for (const auto& step : std::views::reverse(sent_.all())) {
+    backlog_.push_front(step.bytes);
+  }
+  sent_.Clear();
+  window_ = 1;
 }
 
 }  // namespace lockstep::fix

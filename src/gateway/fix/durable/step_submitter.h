@@ -2,17 +2,27 @@
 //
 // A step that finds the ring full waits here, so no caller has to undo anything. The session takes
 // no input meanwhile, which keeps the backlog short.
-// Cost: no allocation unless the ring is full.
+//
+// An order that lacks funds on this cluster waits here too. The engine does not count its step, and
+// so refuses all later ones. They are written again when the wait ends. After a failover, the client
+// resends the same messages, like any others that the log has not counted.
+//
+// Cost: no allocation unless a step waits. With several clusters, a copy of each step in flight.
 // Threads: the loop thread.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
+#include <span>
 #include <vector>
 
+#include "gateway/egress_publisher.h"
 #include "gateway/fix/durable/session_note.h"
 #include "gateway/fix/session/fix_services.h"
+#include "gateway/funding/command_copies.h"
+#include "gateway/funding/funds_wait.h"
 #include "gateway/ingress_adapter.h"
 #include "protocol/sessions.h"
 
@@ -35,6 +45,11 @@ class StepSubmitter {
   }
   void Skip(std::uint64_t number) { Submit({.kind = StepKind::SKIP, .number = number}); }
 
+  // Call first for each event. Returns true if its step will be written again: ignore the event.
+  [[nodiscard]] bool Intercept(const PrivateEvent& event) {
+    return fetches_funds_ && OnEvent(event);
+  }
+
   // Writes the waiting steps. Returns whether none is left.
   bool Retry();
   // Drops the waiting steps, because the engine has no connection that could take them.
@@ -42,14 +57,33 @@ class StepSubmitter {
 
   // True after a CLOSE step, and after Abandon.
   [[nodiscard]] bool is_closed() const { return is_closed_; }
-  [[nodiscard]] bool IsFinished() const { return is_closed_ && backlog_.empty(); }
+  [[nodiscard]] bool IsFinished() const { return is_closed_ && backlog_.empty() && sent_.empty(); }
 
  private:
+  struct SentStep {
+    bool may_wait = false;  // for funds
+  };
+
+  // Both return false if the step must wait.
+  [[nodiscard]] bool Write(std::span<std::byte> command);
+  [[nodiscard]] bool WriteAndCopy(std::span<std::byte> command);
+  [[nodiscard]] bool OnEvent(const PrivateEvent& event);
+  void TakeBackSent();
+
   Services& services_;
   Origin origin_;
   std::uint64_t connection_ = 0;
   bool is_closed_ = false;
   std::deque<std::vector<std::byte>> backlog_;
+
+  bool fetches_funds_ = false;
+  bool is_leaving_ = false;  // the connection is ending, and its cancel on disconnect must not wait
+  CommandCopies<SentStep> sent_;       // from the oldest unanswered step that may wait
+  std::optional<FundsWait> wait_;      // of the first step of sent_, or else of backlog_
+  std::int64_t taken_back_stamp_ = 0;  // of the last step that returned to the backlog
+  // The max size of sent_. It starts again at 1 after a shortfall, so that a run of orders without
+  // funds is not written once for each of them.
+  std::size_t window_ = UINT32_MAX;
 };
 
 }  // namespace lockstep::fix

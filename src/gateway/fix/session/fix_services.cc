@@ -40,11 +40,13 @@ void Services::OnRingEvent(std::uint16_t template_id, std::span<const std::byte>
   }
 }
 
-bool Services::Submit(std::span<std::byte> command, const Origin& origin) {
-  if (!in_flight.AcceptsCommands()) {
-    return false;
-  }
-  const bool is_written = ingress.SubmitCommand(command, origin, wall_ns);
+bool Services::Submit(std::span<std::byte> command, const Origin& origin,
+                      std::int64_t received_ns) {
+  return in_flight.AcceptsCommands() &&
+         CountWrite(ingress.SubmitCommand(command, origin, received_ns));
+}
+
+bool Services::CountWrite(bool is_written) {
   Count(is_written ? counters.commands_accepted : counters.back_pressured);
   return is_written;
 }

@@ -64,7 +64,13 @@ struct Services final : NodeParts, EventObserver {
   void OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) override;
 
   // Writes and counts a command. False: the ring is full, or the node accepts no commands.
-  [[nodiscard]] bool Submit(std::span<std::byte> command, const Origin& origin);
+  [[nodiscard]] bool Submit(std::span<std::byte> command, const Origin& origin,
+                            std::int64_t received_ns);
+  [[nodiscard]] bool Submit(std::span<std::byte> command, const Origin& origin) {
+    return Submit(command, origin, wall_ns);
+  }
+  // Counts a command that the ring has taken or refused, and returns `is_written`.
+  bool CountWrite(bool is_written);
   // If true, refuse the command. It could wait for a day, with the session's cancels behind it.
   [[nodiscard]] bool LacksDiskRoom(AccountId account, std::span<const std::byte> command) const;
 

@@ -1,0 +1,47 @@
+// One command's wait for funds from the account's other clusters, over all its attempts.
+//
+// Threads: one gateway's loop.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "protocol/rules.h"
+#include "routing/partition_view.h"
+#include "routing/shortfall_board.h"
+
+namespace lockstep {
+
+// Whether commands may wait for funds at all. `partition` may be null.
+[[nodiscard]] inline bool CanFetchFunds(const PartitionView* partition, std::uint32_t rules) {
+  return partition != nullptr && rules >= kRulesOfFundedSessions &&
+         partition->shortfalls().has_sources();
+}
+
+// Whether the engine may respond to the command with FundsMissing.
+[[nodiscard]] bool MayLackFunds(std::span<const std::byte> command);
+
+class FundsWait {
+ public:
+  using Progress = ShortfallBoard::Progress;
+
+  // All times are the wall clock's.
+  FundsWait(ShortfallBoard& board, std::int64_t now_ns)
+      : board_(board), until_ns_(now_ns + ShortfallBoard::kFetchTimeoutNs) {}
+
+  // Asks for the shortfall of a FundsMissing event.
+  void Ask(std::span<const std::byte> funds_missing, std::int64_t now_ns);
+  // After kArrived, send the command again. It may still lack funds, which others may have taken.
+  [[nodiscard]] Progress Check(std::int64_t now_ns) const {
+    return IsOverdue(now_ns) ? Progress::kFailed : board_.ProgressOf(fetch_, now_ns);
+  }
+  [[nodiscard]] bool IsOverdue(std::int64_t now_ns) const { return now_ns >= until_ns_; }
+
+ private:
+  ShortfallBoard& board_;
+  const std::int64_t until_ns_;
+  std::uint64_t fetch_ = 0;
+};
+
+}  // namespace lockstep
