@@ -17,7 +17,7 @@
 #include "client/credentials.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "lockstep/client.h"
+#include "lockstep/sdk.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/support/auth_user.h"
 #include "testing/system/clusters_fixture.h"
@@ -117,6 +117,17 @@ class RegisteredAccountsTest : public ClustersTest {
   [[nodiscard]] RestResponse BidOnB(const Trader& trader) {
     return Send(Edge(), BidRequest(trader));
   }
+  [[nodiscard]] std::unique_ptr<sdk::Client> Connect(const Credentials& key) const {
+    sdk::ClientOptions options;
+    options.coordinator = "http://" + coordinators_.address();
+    options.api_key = key.api_key;
+    options.api_secret = key.api_secret;
+    options.deadline = std::chrono::seconds(30);
+    std::string error;
+    auto client = sdk::Client::Open(options, error);
+    EXPECT_NE(client, nullptr) << error;
+    return client;
+  }
   void AwaitAllFunds(const Trader& trader) const {
     Eventually([&] {
       return Ask(Http(kA), trader, "/api/v3/account").body.contains(R"("free":"1000.00000000")");
@@ -131,6 +142,108 @@ class RegisteredAccountsTest : public ClustersTest {
   std::int64_t key_count_ = 0;
   int bids_ = 0;
 };
+
+TEST_F(RegisteredAccountsTest, SdkTransfersOnceAndOnlyBetweenOwnWallets) {
+  using Kind = sdk::WalletTransfer::Kind;
+  AuthUser user(auth_->http_address());
+  const std::string main = user.RegisterAndLogIn("alice");
+  const std::string sub =
+      JsonMember(user.Send("POST", "account", R"({"label":"bots"})"), "accountId");
+  const auto create_key = [&](const std::string& account) {
+    ++key_count_;
+    const std::string key =
+        user.Send("POST", "key",
+                  R"({"permissions":["READ","TRADE","TRANSFER"],"accountId":)" + account + "}");
+    Credentials credentials;
+    credentials.api_key = JsonMember(key, "apiKey");
+    credentials.api_secret = JsonMember(key, "secretKey");
+    return credentials;
+  };
+  const Credentials main_key = create_key(main);
+  const Credentials sub_key = create_key(sub);
+  const Trader bob = Register("bob");
+  ASSERT_EQ(Deposit(kA, main).exit_code + Deposit(kA, bob.account).exit_code, 0);
+  const auto client = Connect(main_key);
+  const auto of_sub = Connect(sub_key);
+
+  sdk::WalletTransfer across{.asset = "USDT", .amount = "100", .cluster = "A", .to_cluster = "B"};
+  EXPECT_THAT(Connect(bob.key)->Transfer(across).reason, HasSubstr("TRANSFER permission"));
+  across.request_id = client->Transfer(across).request_id;
+  sdk::WalletTransfer down{.kind = Kind::kBetweenAccounts,
+                           .asset = "USDT",
+                           .amount = "50",
+                           .to_account = std::stoull(sub)};
+  down.request_id = client->Transfer(down).request_id;
+  sdk::WalletTransfer up{.kind = Kind::kBetweenAccounts,
+                         .asset = "USDT",
+                         .amount = "20",
+                         .from_account = std::stoull(sub)};
+  up.request_id = client->Transfer(up).request_id;
+  Kill(kA);
+  Start(kA);
+  for (sdk::WalletTransfer* const transfer : {&across, &down, &up}) {
+    const auto again = client->Transfer(*transfer);
+    EXPECT_TRUE(again.ok() && again.is_replayed) << again.reason;
+    transfer->request_id = {};
+  }
+
+  for (const char* target : {"A", "C"}) {
+    across.to_cluster = target;
+    EXPECT_EQ(client->Transfer(across).reason, "INVALID_DEFINITION");
+  }
+  EXPECT_EQ(of_sub->Transfer(down).reason, "UNKNOWN_ACCOUNT");
+  EXPECT_EQ(of_sub->Transfer(up).reason, "UNKNOWN_ACCOUNT");
+  down.to_account = up.from_account = std::stoull(bob.account);
+  EXPECT_EQ(client->Transfer(down).reason, "UNKNOWN_ACCOUNT");
+  EXPECT_EQ(client->Transfer(up).reason, "UNKNOWN_ACCOUNT");
+  Eventually([&] { return client->Balances().balances.size() == 2; });
+  for (const auto& balance : client->Balances().balances) {
+    EXPECT_EQ(balance.free, sdk::Decimal(balance.cluster == "A" ? "870" : "100"));
+  }
+  EXPECT_EQ(of_sub->Balances().balances.at(0).free, "30");
+}
+
+TEST_F(RegisteredAccountsTest, SdkOrdersAreFundedAndCancelReplaceReportsBothHalves) {
+  using Restriction = sdk::OrderCancelRestriction;
+  const Trader alice = Register("alice");
+  ASSERT_EQ(Deposit(kA, alice.account).exit_code, 0);
+  const auto client = Connect(alice.key);
+  const sdk::NewOrder bid{
+      .symbol = "ETHUSDT", .price = "100", .quantity = "1", .client_order_id = "a"};
+  const sdk::OrderRef open{.client_order_id = "a"};
+  EXPECT_EQ(client->PlaceOrder(bid).reason, "");
+  EXPECT_EQ(client->ReplaceOrder(bid.symbol, open, "100", "2").reason, "");
+  EXPECT_EQ(client->CancelOrderIf(bid.symbol, open, Restriction::kOnlyPartiallyFilled).reason,
+            "CANCEL_RESTRICTED");
+
+  sdk::OrderCancelReplace request{.cancel = open, .order = bid};
+  const auto expect = [&](const char* quantity, const char* reason, std::uint64_t cancelled,
+                          sdk::OrderStatus status = sdk::OrderStatus::kUnknown) {
+    request.order.quantity = quantity;
+    request.order.request_id = {};
+    for (const bool is_repeat : {false, true}) {
+      SCOPED_TRACE(fmt::format("quantity {}, repeat {}", quantity, is_repeat));
+      const auto response = client->CancelReplace(request);
+      EXPECT_EQ(response.reason, reason);
+      EXPECT_EQ(response.cancelled_count, cancelled);
+      EXPECT_EQ(response.status, status);
+      EXPECT_EQ(response.is_replayed, is_repeat);
+      request.order.request_id = response.request_id;
+    }
+  };
+  expect("9", "", 1, sdk::OrderStatus::kNew);
+  expect("0", "INVALID_QUANTITY", 0);
+  request.restriction = Restriction::kOnlyPartiallyFilled;
+  expect("8", "CANCEL_RESTRICTED", 0);
+  request.restriction = Restriction::kOnlyNew;
+  expect("11", "INSUFFICIENT_BALANCE", 1);
+  expect("7", "UNKNOWN_ORDER", 0);
+  request.allow_failure = true;
+  expect("12", "INSUFFICIENT_BALANCE", 0);
+  expect("6", "", 0, sdk::OrderStatus::kNew);
+  request.order.time_in_force = sdk::TimeInForce::kImmediateOrCancel;
+  expect("5", "", 1, sdk::OrderStatus::kExpired);
+}
 
 TEST_F(RegisteredAccountsTest, OnlyFundsTakeARowAndTheFirstOrderIsFunded) {
   const Trader idle = Register("ida");

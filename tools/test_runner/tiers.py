@@ -47,6 +47,7 @@ SUITES = {
     "sequencer_aeron_test": rest(),
     "scenarios_test": quick(),
     "fix_orders_test": quick(),
+    "funding_test": quick(),
     "real_markets_test": quick(),
     "failover_test": quick(),
     "differential_test": rest("DifferentialTest.EngineAndModelAgreeOnEveryEvent"),

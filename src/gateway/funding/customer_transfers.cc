@@ -8,32 +8,31 @@
 namespace lockstep {
 namespace {
 
-std::string_view AdmitTransferOut(std::span<std::byte> command, const PartitionView* partition) {
-  auto transfer = Decode<sbe::TransferOut>(command);
-  transfer.reserved8(0);  // the operators' mark
-  const std::string_view target = transfer.getTargetAsStringView();
+void CompleteTransferOut(std::span<std::byte> command, const PartitionView* partition) {
+  Decode<sbe::TransferOut>(command).reserved8(0);  // the operators' mark
+  const std::string_view target = Decode<sbe::TransferOut>(command).getTargetAsStringView();
   const auto state = partition == nullptr ? nullptr : partition->state();
   // No Coordinator would complete such a transfer.
   if (state == nullptr || target == partition->own() ||
       state->map().FindCluster(target) == nullptr) {
-    return "the target is not another cluster of the partition map";
+    Decode<sbe::TransferOut>(command).putTarget("", 0);
   }
-  return {};
 }
 
-std::string_view AdmitInternalTransfer(std::span<std::byte> command, const TransferSender& sender) {
+void CompleteInternalTransfer(std::span<std::byte> command, const TransferSender& sender) {
   auto transfer = Decode<sbe::InternalTransfer>(command);
-  transfer.owner(sender.account.value());
+  const AccountId owner = sender.keys.MainAccountOf(sender.account);
+  transfer.owner(owner.value());
   if (transfer.targetAccount() == 0) {
-    transfer.targetAccount(sender.account.value());
+    transfer.targetAccount(owner.value());
   }
-  for (const AccountId party :
-       {sender.account, PayerOfInternalTransfer(command), AccountId(transfer.targetAccount())}) {
-    if (sender.keys.MainAccountOf(party) != sender.account) {
-      return "only a main account may transfer, between its own accounts";
-    }
+  if (owner != sender.account ||
+      sender.keys.MainAccountOf(PayerOfInternalTransfer(command)) != owner ||
+      sender.keys.MainAccountOf(AccountId(transfer.targetAccount())) != owner) {
+    transfer.targetAccount(0).amount(0);
+    transfer.reserved(owner == sender.account ? 0
+                                              : static_cast<std::uint32_t>(sender.account.value()));
   }
-  return {};
 }
 
 }  // namespace
@@ -42,9 +41,12 @@ std::string_view AdmitCustomerTransfer(std::span<std::byte> command, const Trans
   if ((sender.permissions & kPermissionTransfer) == 0) {
     return "this key lacks the TRANSFER permission";
   }
-  return ReadMessageHeader(command).template_id == sbe::TransferOut::sbeTemplateId()
-             ? AdmitTransferOut(command, sender.partition)
-             : AdmitInternalTransfer(command, sender);
+  if (ReadMessageHeader(command).template_id == sbe::TransferOut::sbeTemplateId()) {
+    CompleteTransferOut(command, sender.partition);
+  } else {
+    CompleteInternalTransfer(command, sender);
+  }
+  return {};
 }
 
 AccountId PayerOfInternalTransfer(std::span<const std::byte> command) {
