@@ -913,6 +913,48 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/transfers/shortfalls:
+    post:
+      summary: 'For Coordinators: take the shortfalls of waiting orders, or report their results'
+      parameters:
+        - {name: arrived, in: query, description: Comma-separated ids of shortfalls for which funds have arrived, schema: {type: string}}
+        - {name: empty, in: query, description: Comma-separated ids of shortfalls for which no cluster has sent funds, schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Up to 150 shortfalls, each handed out once; none if the request reports results
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Shortfalls'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/transfers/out:
+    post:
+      summary: 'For Coordinators: transfer what orders on another cluster lack, as far as it is free here'
+      parameters:
+        - {name: target, in: query, required: true, description: Name of the other cluster, schema: {type: string}}
+        - {name: list, in: query, required: true, description: The target's response to POST /admin/v1/transfers/shortfalls, schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: A result for each shortfall, in order
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TransferResults'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfers/in:
     post:
       summary: 'For Coordinators: credit transfers from another cluster'
@@ -2534,12 +2576,33 @@ components:
             properties:
               number: {type: integer}
               next: {type: integer, description: The number that the target expects next; on the source a tag of the timeline}
-              state: {type: string, enum: [CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, CONFLICT, REPEATED]}
+              units: {type: integer, format: int64, description: The amount that was SENT}
+              state: {type: string, enum: [SENT, CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, CONFLICT, REPEATED]}
+    Shortfalls:
+      type: object
+      additionalProperties: false
+      required: [act, audit, shortfalls]
+      properties:
+        act: {type: string}
+        audit: {type: integer, description: The line number in the audit log}
+        shortfalls:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [id, accountId, assetId, units, splits]
+            properties:
+              id: {type: integer, format: int64}
+              accountId: {type: integer, format: int64}
+              assetId: {type: integer}
+              units: {type: integer, format: int64}
+              splits: {type: boolean, description: The source adds half of the free balance that would remain}
     Transfers:
       type: object
       additionalProperties: false
       required: [clusters, transfers, more]
       properties:
+        hasShortfalls: {type: boolean, description: Orders wait for funds that no Coordinator is fetching yet}
         more: {type: boolean, description: More rows are available}
         clusters:
           type: array

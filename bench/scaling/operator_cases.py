@@ -105,8 +105,9 @@ def opening(run: CaseRunner) -> None:
 def transfers(run: CaseRunner) -> None:
     """The exchange receives its own transfers, as if from another cluster."""
     cluster = f"T{next(NEW_IDS)}"
-    for _ in range(2):
-        run.call("POST /admin/v1/transfer", accountId=FIRST_ACCOUNT, asset="USDT", amount=1, to=cluster)
+    run.call("POST /admin/v1/transfer", accountId=FIRST_ACCOUNT, asset="USDT", amount=1, to=cluster)
+    run.call("POST /admin/v1/transfers/shortfalls")
+    run.call("POST /admin/v1/transfers/out", target=cluster, list=json.dumps({"shortfalls": run.call("GET /admin/v1/transfers", cluster=cluster)["transfers"]}))
     run.call("POST /admin/v1/transfers/in", source=cluster, settled=0, list=json.dumps(run.call("GET /admin/v1/transfers", cluster=cluster)))
     run.call("POST /admin/v1/transfers/end, credited", target=cluster, credited=1)
     run.call("POST /admin/v1/transfers/end, refused", target=cluster, refused=2)

@@ -123,6 +123,11 @@ def walk_transfers(call):
     assert [one["state"] for one in credited["results"]] == ["CREDITED"]
     settled = call("POST", "transfers/end", target="B", credited="1", refused="2")
     assert [one["state"] for one in settled["results"]] == ["FINISHED", "NOT_OPEN"]
+    assert call("POST", "transfers/shortfalls")["shortfalls"] == call("POST", "transfers/shortfalls", arrived="1", empty="2")["shortfalls"] == []
+    lacking = [{"accountId": account, "assetId": sent["transfers"][0]["assetId"], "units": 3} for account in (777, 7)]
+    fetched = call("POST", "transfers/out", target="B", list=json.dumps({"shortfalls": lacking}))
+    assert [(one["state"], one["units"]) for one in fetched["results"]] == [("REFUSED", 0), ("SENT", 3)]
+    call("POST", "transfers/end", target="B", refused="2")
 
 
 def walk_migrations(call):

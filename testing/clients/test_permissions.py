@@ -21,7 +21,8 @@ from test_openapi_auth import PASSWORD
 CUSTOMER_PORTS = ("REST", "WebSocket API", "binary", "standard FIX", "Binance's FIX", "edge", "edge's WebSocket API")
 PORTS = (*CUSTOMER_PORTS, "admin API", "cluster API", "Coordinator")
 # A Coordinator refuses these for everybody (docs/clusters.md).
-NOT_RELAYED = ("/account/fees", "/account/group", "/fees/tier", "/v1/fees", "/transfer", "/transfers", "/transfers/in", "/transfers/end", "/moves/step", "/moves/import")
+NOT_RELAYED = ("/account/fees", "/account/group", "/fees/tier", "/v1/fees", "/transfer", "/transfers", "/transfers/in", "/transfers/end",
+               "/transfers/out", "/transfers/shortfalls", "/moves/step", "/moves/import")
 
 
 @pytest.fixture(scope="module")

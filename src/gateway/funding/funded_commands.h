@@ -63,6 +63,9 @@ class FundedCommands {
     return parts_.ingress.SubmitCommand(command, origin, received_ns);
   }
 
+  // Returns the receive time for a command that the session writes without Submit.
+  [[nodiscard]] std::int64_t Stamp(std::int64_t now_ns) { return sent_.NextStamp(now_ns); }
+
   // Call first for each event. Returns true if the session must ignore the event.
   [[nodiscard]] bool Intercept(const PrivateEvent& event) { return is_on_ && OnEvent(event); }
 

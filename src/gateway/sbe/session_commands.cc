@@ -260,7 +260,8 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
   command.is_sequenced = IsSequenced(message);
   Origin from = session_.origin();
   if (template_id == sbe::InternalTransfer::sbeTemplateId()) {
-    from.account = PayerOfInternalTransfer(message);
+    // Without the session's flags, which would put a sub-account under its cancel on disconnect.
+    from = {.session = from.session, .account = PayerOfInternalTransfer(message)};
   }
   std::uint64_t only_in = Leadership::kNoIngressEpoch;
   if (command.is_sequenced) {
@@ -509,7 +510,7 @@ void SessionCommands::GuardAccount() {
   }
   const std::uint64_t epoch = services_.in_flight.ingress_epoch();
   if (epoch != guarded_epoch_ && services_.in_flight.AcceptsCommands() &&
-      services_.ingress.SubmitGuard(session_.origin(), services_.clock.WallNs())) {
+      services_.ingress.SubmitGuard(session_.origin(), funded_.Stamp(services_.clock.WallNs()))) {
     guarded_epoch_ = epoch;
   }
 }

@@ -135,6 +135,7 @@ AdminAction MakeTransfersOut(const ActionRequest& request, ParameterReader& read
   action.write_response = [](JsonWriter& json, const Outcomes& outcomes) {
     json.ObjectsField("results", outcomes, [&](const StepOutcome& outcome) {
       json.Field("number", outcome.transfer.number);
+      json.Field("next", outcome.transfer.next);
       json.Field("units", outcome.count);
       json.Field("state", outcome.reason == sbe::RejectReason::NONE ? "SENT" : "REFUSED");
     });
