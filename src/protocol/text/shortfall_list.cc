@@ -23,7 +23,7 @@ Result<std::vector<WalletShortfall>> ParseShortfallList(std::string_view json) {
       item.Take("accountId", shortfall.account);
       item.Take("assetId", shortfall.asset);
       shortfall.units = item.Number("units");
-      shortfall.splits = item.Flag("splits");
+      item.Take("splits", shortfall.splits);
     });
     return Status::Ok();
   });

@@ -65,7 +65,7 @@ Result<TransferList> ParseTransferList(std::string_view json) {
           transfer.was_refused = item.Flag("wasRefused");
         });
         list.more = from.Flag("more");
-        list.has_shortfalls = from.Flag("hasShortfalls");
+        from.Take("hasShortfalls", list.has_shortfalls);
         return Status::Ok();
       });
 }
