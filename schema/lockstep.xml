@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The single definition of every message in the log and on the binary protocol. The build generates the codecs from it.
+  The single definition of every message in the log and in version 1 of the binary protocol. The build generates the codecs from it.
 
   Rules: fields are only ever added (sinceVersion), never moved or reused. 0 means "none" for every id, and "not given" for
   every optional price or quantity. Numbers use these units:
@@ -567,7 +567,7 @@
     <field name="timeInForce" id="8" type="TimeInForce"/>
     <field name="selfTradePrevention" id="9" type="SelfTradePrevention"/>
     <data name="clientOrderId" id="10" type="varString"/>
-    <data name="terms" id="11" type="varString" description="The OrderAttributes (src/protocol/order_attributes.h) of an order that is conditional, in a list, an iceberg or pegged. Other orders omit the field, including its length byte"/>
+    <data name="terms" id="11" type="varString" description="A record (docs/protocol-messages.md) for an order that is conditional, in a list, an iceberg or pegged; empty for other orders. Commands and the engine may omit an empty record with its length byte, but the gateway sends that byte"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="2" description="Cancels the order identified by orderId, origClientOrderId or both. If both are set, they must match">
     <field name="header" id="1" type="CommandHeader"/>
@@ -609,7 +609,7 @@
     <field name="reduceOnly" id="10" type="uint8" description="Contracts, since rules 8: if not 0, the order must be a reducing one"/>
     <field name="reserved" id="6" type="uint8"/>
     <data name="origClientOrderId" id="7" type="varString"/>
-    <data name="clientOrderId" id="11" type="varString" description="Since rules 8: the order's new client order id. With it, an order that only shrinks keeps its queue position. Other replacements omit the field, including its length byte"/>
+    <data name="clientOrderId" id="11" type="varString" description="Since rules 8: the order's new client order id. With it, an order that only shrinks keeps its queue position. Other replacements leave the field empty, or omit it"/>
   </sbe:message>
   <sbe:message name="CancelReplace" id="6" description="Cancels one order and places another, in a single command">
     <field name="header" id="1" type="CommandHeader"/>
@@ -644,7 +644,7 @@
     <data name="workingClientOrderId" id="8" type="varString"/>
     <data name="firstClientOrderId" id="9" type="varString"/>
     <data name="secondClientOrderId" id="10" type="varString"/>
-    <data name="labels" id="14" type="varString" description="Since rules 8: strategyId and strategyType of working, first and second, as six int64. Lists without labels omit this field"/>
+    <data name="labels" id="14" type="varString" description="Since rules 8: strategyId and strategyType of working, first and second, as six int64. Lists without labels leave this field empty, or omit it"/>
   </sbe:message>
   <sbe:message name="CancelOrderList" id="8" description="Cancels all orders in the list identified by orderListId, origListClientOrderId or both. If both are set, they must match">
     <field name="header" id="1" type="CommandHeader"/>
@@ -676,7 +676,7 @@
     <field name="reserved8" id="10" type="uint8"/>
     <field name="filters" id="11" type="SymbolFilters"/>
     <field name="name" id="12" type="Name16"/>
-    <data name="limits" id="13" type="varString" description="Per-account limits: maxPosition in lots (int64), then maxTriggerOrders, maxIcebergs and maxOrderLists (uint32 each), and four zero bytes. For no limits, omit the field, including its length byte"/>
+    <data name="limits" id="13" type="varString" description="Per-account limits: maxPosition in lots (int64), then maxTriggerOrders, maxIcebergs and maxOrderLists (uint32 each), and four zero bytes. Empty for no limits"/>
   </sbe:message>
   <sbe:message name="SetSymbolStatus" id="12">
     <field name="header" id="1" type="CommandHeader"/>
@@ -1010,7 +1010,7 @@
     <field name="tier" id="8" type="uint8"/>
     <field name="hasOwnFees" id="9" type="uint8"/>
     <field name="reserved16" id="10" type="uint16"/>
-    <data name="futuresFees" id="11" type="varString" description="Since rules 9, three int64: the account's futures maker and taker rates in ppm, then 1. If the account has no futures rates, the field is omitted, including its length byte"/>
+    <data name="futuresFees" id="11" type="varString" description="Since rules 9, three int64: the account's futures maker and taker rates in ppm, then 1. If the account has no futures rates, the field is empty"/>
   </sbe:message>
 
   <!-- ============================== queries ============================== -->
@@ -1195,7 +1195,7 @@
     <field name="header" id="1" type="EventHeader"/>
     <field name="lastSequence" id="2" type="uint64" description="The symbolSequence of the symbol's last event"/>
     <field name="migration" id="3" type="uint64" description="Increases with each migration of the symbol; 0 before the first"/>
-    <field name="delistNs" id="4" type="int64" description="When the symbol closes for good; 0 if it is not delisted"/>
+    <field name="delistNs" id="4" type="int64" description="When the symbol closes permanently; 0 if it is not delisted"/>
     <field name="auctionPrice" id="5" type="int64" description="The indicative price, or the final one if auctionState is DONE; 0 if nothing would trade"/>
     <field name="auctionQuantity" id="6" type="int64"/>
     <field name="auctionSurplus" id="7" type="int64" description="Unmatched buy quantity minus unmatched sell quantity at that price"/>
@@ -1422,7 +1422,7 @@
     <field name="side" id="11" type="HoldingSide"/>
     <field name="isIsolated" id="12" type="uint8"/>
     <field name="isHedged" id="13" type="uint8" description="The account's position mode"/>
-    <data name="totals" id="19" type="varString" description="Since rules 7, the position's realised PnL since it was opened, excluding fees and funding (int64). If the total is 0, the field is omitted, including its length byte"/>
+    <data name="totals" id="19" type="varString" description="Since rules 7, the position's realised PnL since it was opened, excluding fees and funding (int64). If the total is 0, the field is empty"/>
   </sbe:message>
   <sbe:message name="MarkPrice" id="59" description="Public, unsequenced, sent once per second. Prices and rates are in 1e-8">
     <field name="header" id="1" type="EventHeader"/>
