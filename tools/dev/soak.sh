@@ -65,6 +65,13 @@ soak_fix() {
   LOCKSTEP_FIX_REAL_TIME=1 stage fix-resets "${pytest[@]}" testing/clients/test_fix_resets.py
 }
 
+soak_makers() {
+  compile release lockstep lockstep_class_archive sdk_market_maker
+  provide_test_python
+  provide_quickfix_clients
+  LOCKSTEP_MAKER_ROUNDS=$(((rounds + 19) / 20)) stage makers build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_market_makers.py
+}
+
 soak_upgrades() {
   compile release lockstep lockstep_class_archive
   provide_test_python
@@ -137,4 +144,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody markets decoders import fix upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody markets decoders import fix makers upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"

@@ -13,6 +13,7 @@ mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 ! grep -q / <<<"$chosen" || targets+=(lockstep lockstep_class_archive)
 ! grep -q test_fatal_entry <<<"$chosen" || targets+=(lockstep_poisoned)
 ! grep -q /test_ports <<<"$chosen" || targets+=(sdk_driver)
+! grep -q test_market_makers <<<"$chosen" || targets+=(sdk_market_maker)
 [[ $1 != all && $1 != rest ]] || targets=(all)
 if grep -q / <<<"$chosen"; then
   quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"
