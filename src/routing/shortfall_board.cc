@@ -21,7 +21,7 @@ std::uint64_t ShortfallBoard::Post(std::uint64_t account, std::uint32_t asset, s
     latest->shortfall.units = std::min(latest->shortfall.units + units, limits::kMaxAmount);
     return latest->shortfall.id;
   }
-  if (!is_attended_ || !HasRoom(account, now_ns)) {
+  if (!is_attended_ || !HasRoom(account, latest != nullptr && latest->stage == Stage::kEmpty)) {
     return 0;
   }
   // The time keeps a result for an earlier leader from ending a fetch of this one.
@@ -96,11 +96,13 @@ void ShortfallBoard::Expire(std::int64_t now_ns) {
   }
 }
 
-bool ShortfallBoard::HasRoom(std::uint64_t account, std::int64_t now_ns) const {
+bool ShortfallBoard::HasRoom(std::uint64_t account, bool is_repeated) const {
   const auto current =
       std::count_if(latest_.lower_bound({account, 0}), latest_.upper_bound({account, UINT32_MAX}),
-                    [now_ns](const auto& wallet) { return wallet.second->IsCurrent(now_ns); });
-  return static_cast<std::size_t>(current) < kMaxPerAccount && fetches_.size() < kMaxRemembered;
+                    [](const auto& wallet) { return wallet.second->stage != Stage::kArrived; });
+  return static_cast<std::size_t>(current) <
+             (is_repeated ? kMaxRepeatedPerAccount : kMaxPerAccount) &&
+         fetches_.size() < kMaxRemembered;
 }
 
 }  // namespace lockstep

@@ -29,8 +29,10 @@ class ShortfallBoard {
   static constexpr std::int64_t kEmptyIntervalNs = kNsPerSecond;
   // A wallet that runs short again within this time splits the source's balance.
   static constexpr std::int64_t kMemoryNs = 5 * kNsPerSecond;
-  // Fetches of one account that are under way or have just found nothing.
+  // Wallets of one account whose fetch is under way or has found nothing. From the lower number on,
+  // a wallet that has found nothing must wait until its fetch is forgotten.
   static constexpr std::size_t kMaxPerAccount = 64;
+  static constexpr std::size_t kMaxRepeatedPerAccount = 8;
   static constexpr std::size_t kMaxRemembered = 16'384;
   static constexpr std::size_t kMaxTaken = 150;  // at a time: a node accepts bodies of up to 64 KiB
 
@@ -68,7 +70,7 @@ class ShortfallBoard {
 
   // Both require the lock.
   void Expire(std::int64_t now_ns);
-  [[nodiscard]] bool HasRoom(std::uint64_t account, std::int64_t now_ns) const;
+  [[nodiscard]] bool HasRoom(std::uint64_t account, bool is_repeated) const;
 
   std::atomic<bool> has_sources_{false};
   std::mutex mutex_;

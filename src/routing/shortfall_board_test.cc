@@ -34,6 +34,7 @@ TEST(ShortfallBoardTest, AnAccountWithoutFundsIsRefusedAtOnceAndCausesFewFetches
   for (std::uint32_t asset = 0; asset < 1'000; ++asset) {
     EXPECT_EQ(board.Post(7, asset, 1, 0) != 0, asset < Board::kMaxPerAccount);
   }
+  const std::uint64_t modest = board.Post(8, 1, 1, 0);
   for (const auto& shortfall : board.Take(0)) {
     board.End(shortfall.id, false);
   }
@@ -41,9 +42,11 @@ TEST(ShortfallBoardTest, AnAccountWithoutFundsIsRefusedAtOnceAndCausesFewFetches
   EXPECT_EQ(board.ProgressOf(board.Post(7, 1, 1, now_ns), now_ns), Board::Progress::kFailed);
   EXPECT_EQ(board.Post(7, 999, 1, now_ns), 0U);
   EXPECT_FALSE(board.Poll(now_ns));
-  EXPECT_NE(board.Post(8, 1, 1, now_ns), 0U);
+  EXPECT_EQ(board.Post(8, 1, 1, now_ns), modest);
   ++now_ns;
-  EXPECT_EQ(board.ProgressOf(board.Post(7, 1, 1, now_ns), now_ns), Board::Progress::kUnderWay);
+  EXPECT_GT(board.Post(8, 1, 1, now_ns), modest);
+  EXPECT_EQ(board.Post(7, 1, 1, now_ns), 0U);
+  EXPECT_NE(board.Post(7, 1, 1, Board::kMemoryNs), 0U);
 }
 
 TEST(ShortfallBoardTest, NothingWaitsForAnAbsentCoordinatorOrAStalledFetch) {

@@ -245,6 +245,28 @@ TEST_F(RegisteredAccountsTest, SdkOrdersAreFundedAndCancelReplaceReportsBothHalv
   expect("5", "", 1, sdk::OrderStatus::kExpired);
 }
 
+TEST_F(RegisteredAccountsTest, SdkFillsTheFuturesWalletFromAnotherCluster) {
+  coordinators_.Administer({"symbol", "create", "BTCUSDT.P", "--base", "BTC", "--quote", "USDT",
+                            "--price-scale", "2", "--quantity-scale", "3", "--id", "3", "--cluster",
+                            "B"});
+  coordinators_.Administer({"contract", "set", "BTCUSDT.P", "--feeds", "901,902,903", "--fund",
+                            "2000", "--mark", "60000", "--tiers", "0:50:0.01"});
+  const Trader alice = Register("alice");
+  ASSERT_EQ(Deposit(kA, alice.account).exit_code, 0);
+  const auto client = Connect(alice.key);
+  using Kind = sdk::WalletTransfer::Kind;
+  sdk::WalletTransfer in{
+      .kind = Kind::kToFuturesWallet, .asset = "USDT", .amount = "600", .request_id = {7, 1}};
+  EXPECT_EQ(client->Transfer(in).reason, "");
+  EXPECT_TRUE(client->Transfer(in).is_replayed);
+  in.asset = "BTC";
+  EXPECT_EQ(client->Transfer(in).outcome, sdk::Outcome::kInvalid);
+  EXPECT_EQ(
+      client->Transfer({.kind = Kind::kFromFuturesWallet, .asset = "USDT", .amount = "100"}).reason,
+      "");
+  EXPECT_EQ(client->Positions().wallet, "500");
+}
+
 TEST_F(RegisteredAccountsTest, OnlyFundsTakeARowAndTheFirstOrderIsFunded) {
   const Trader idle = Register("ida");
   const Trader alice = Register("alice");

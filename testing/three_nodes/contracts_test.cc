@@ -247,6 +247,18 @@ TEST_F(ContractTest, SdkFollowsAPositionFromOpeningToLiquidation) {
   EXPECT_EQ(held.holdings[0].liquidation_price, "54272.36180904");
   EXPECT_EQ(held.wallet, "396.99995");
 
+  sdk::NewOrder dated{.symbol = kContractName,
+                      .side = sdk::Side::kSell,
+                      .time_in_force = sdk::TimeInForce::kGoodTillDate,
+                      .price = "61000",
+                      .quantity = "0.001",
+                      .holding_side = sdk::HoldingSide::kLong};
+  EXPECT_EQ(client->PlaceOrder(dated).outcome, sdk::Outcome::kInvalid);
+  dated.expire_time =
+      std::chrono::sys_seconds(std::chrono::seconds(log_ns() / kNsPerSecond) + 5min);
+  const sdk::OrderAnswer resting = client->PlaceOrder(dated);
+  EXPECT_EQ(resting.status, sdk::OrderStatus::kNew) << resting.reason;
+
   // The engine takes a premium sample every 5 s, and a funding needs half an hour of them. That takes
   // up to 90 minutes of the cluster's time, depending on the time of day.
   for (int seconds = 0; events.Of(Type::kFunding).empty(); seconds += 5) {
@@ -255,6 +267,7 @@ TEST_F(ContractTest, SdkFollowsAPositionFromOpeningToLiquidation) {
     ASSERT_NO_FATAL_FAILURE(MoveMarket(60'000, true));
   }
   EXPECT_EQ(events.Of(Type::kFunding)[0].funding, "-0.075");  // an eighth of 0.01 %
+  EXPECT_EQ(client->OpenOrders(kContractName).orders.size(), 1U) << "the dated order has expired";
   ASSERT_TRUE(AwaitAt(54'300, true, [&] { return !events.Of(Type::kMarginCall).empty(); }));
   ASSERT_TRUE(AwaitAt(54'250, true, [&] { return !events.Of(Type::kLiquidationFee).empty(); }));
   EXPECT_EQ(events.Of(Type::kLiquidationFee)[0].quantity, "0");
