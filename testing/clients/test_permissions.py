@@ -22,7 +22,7 @@ CUSTOMER_PORTS = ("REST", "WebSocket API", "binary", "standard FIX", "Binance's 
 PORTS = (*CUSTOMER_PORTS, "admin API", "cluster API", "Coordinator")
 # A Coordinator refuses these for everybody (docs/clusters.md).
 NOT_RELAYED = ("/account/fees", "/account/group", "/fees/tier", "/v1/fees", "/transfer", "/transfers", "/transfers/in", "/transfers/end",
-               "/transfers/out", "/transfers/shortfalls", "/moves/step", "/moves/import")
+               "/transfers/out", "/transfers/shortfalls", "/v1/terms", "/moves/step", "/moves/import")
 
 
 @pytest.fixture(scope="module")
