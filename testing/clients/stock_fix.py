@@ -163,6 +163,6 @@ class StockClient:
         token = unique_name()
         self.send("H", {11: token, 55: "BTCUSDT", 54: 1}, session)
         messages = []
-        while (message := self.next(session)).get(11) != token:
+        while (message := self.next(session)).get(11, message.get(379)) != token:
             messages.append(message)
         return messages

@@ -12,7 +12,7 @@ from fix_client import limit_order, unique_name
 from fix_exchange import FixExchange
 from stock_fix import COMMANDS, DROP_COPY, GO_COMMAND, ORDERS, PRICES, StockClient
 
-IN_REAL_TIME = "LOCKSTEP_FIX_REAL_TIME" in os.environ
+IN_REAL_TIME = bool(os.environ.get("LOCKSTEP_FIX_REAL_TIME"))
 ENGINES = [*COMMANDS, *(GO_COMMAND if IN_REAL_TIME else ())]
 SCHEDULES = [*((engine, "StartTime={1}\nEndTime={0}") for engine in ENGINES), ("quickfixgo", "ResetSeqTime={0}")]
 

@@ -78,7 +78,7 @@ LAYERS = {
     "net": "tls . client",
     "protocol": ". text|timeline|wire",
     "engine": "config memory book accounts|custody|losses|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation "
-              "perpetual guards commands deposits listings terms migration timeline snapshot .",
+              "perpetual guards firms commands deposits listings terms migration timeline snapshot .",
     "sequencer": ". skip",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",

@@ -12,9 +12,9 @@
 #include "engine/sessions/session_table.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/SessionEvent.h"
+#include "protocol/drop_copy/report_copy.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
-#include "protocol/report_copy.h"
 
 namespace lockstep {
 namespace {
