@@ -25,7 +25,9 @@ SessionGenerator::SessionGenerator(std::uint64_t seed, Market market)
 
 Step SessionGenerator::Next(const model::ModelEngine& model) {
   Step step{random_.Chance(10) ? StepKind::kJoined : StepKind::kCommand, now_ns_, {}};
-  if (now_ns_ == 0 || random_.Chance(85)) {
+  if (crowd_left_ != 0 || (now_ns_ != 0 && names_ > 2 && Below(1'000) == 0)) {
+    step.message = CrowdOpen();
+  } else if (now_ns_ == 0 || random_.Chance(85)) {
     step = FromMarket(model);
   } else if (!model.futures().contracts.empty() && Below(100) == 0) {
     // The market's own delistings are too rare to close a position in a short test.
@@ -119,6 +121,19 @@ void SessionGenerator::MaybeAddClientId(Message& command) {
     command.push_back(static_cast<std::byte>(bytes.size()));
     command.insert(command.end(), bytes.begin(), bytes.end());
   }
+}
+
+Message SessionGenerator::CrowdOpen() {
+  if (crowd_left_ == 0) {
+    crowd_left_ = 18;
+    crowd_options_ = random_.Pick<std::uint8_t>(
+        {0, kSessionIsDropCopy, kSessionIsDropCopy | kSessionIncludesSubAccounts});
+  }
+  const std::string name = std::to_string(--crowd_left_);
+  return Finish(account_, {.kind = sbe::SessionStepKind::OPEN,
+                           .options = crowd_options_,
+                           .number = 1,
+                           .payload = std::as_bytes(std::span(name))});
 }
 
 Message SessionGenerator::RandomOpen(const model::SessionState& state) {

@@ -30,6 +30,8 @@ class SessionGenerator {
   // Lets a binary connection with cancel on disconnect send the command, or end instead.
   void MaybeGuard(Step& step);
   void MaybeAddClientId(Message& command);
+  // One of a run of OPENs that fills all places of a role.
+  Message CrowdOpen();
   Message RandomOpen(const model::SessionState& state);
   Message RandomStep(const model::SessionState& state);
   // Usually with the right connection and number.
@@ -42,6 +44,8 @@ class SessionGenerator {
   Random random_;
   Market market_;
   const std::uint64_t names_;
+  int crowd_left_ = 0;
+  std::uint8_t crowd_options_ = 0;
   std::uint64_t account_ = 1;  // the sender of the market's last command
   std::uint8_t writer_ = 0;
   std::int64_t now_ns_ = 0;

@@ -76,7 +76,7 @@ LIBRARIES = {
 LAYERS = {
     "base": ". os logger threads",
     "net": "tls . client",
-    "protocol": ". text|timeline|wire",
+    "protocol": ". text|timeline|wire|drop_copy",
     "engine": "config memory book accounts|custody|losses|records|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation "
               "perpetual guards firms commands deposits listings terms migration timeline snapshot .",
     "sequencer": ". skip",
