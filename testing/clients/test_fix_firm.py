@@ -78,6 +78,9 @@ def test_status_requests_stay_within_the_firm(venue):
     assert ask(copy, firm.main) == ask(copy, None, "main") == [(firm.main, "main", "0")]
     assert ask(copy, firm.sub) == ask(copy, firm.sub, "sub") == [(firm.sub, "sub", "0")]
     assert ask(copy, firm.sub, "filled") == [(firm.sub, "filled", "2")]
+    sub.send("G", limit_order("renamed", BUY, 0.01, 1001) | {41: "sub"})
+    copy.expect("8", {150: 5})
+    assert ask(copy, firm.sub, "sub") == [(firm.sub, "renamed", "0")]
     for client, account in ((copy, 1), (copy, "desk"), (main, firm.sub), (sub, firm.main)):
         client.sync()
         client.send("AF", {1: account, 584: "foreign", 585: 7})

@@ -24,6 +24,7 @@ REQUESTS = {
     "q": {11: "b", 530: 1} | INSTRUMENT,
     "AF": {584: "b", 585: 1} | INSTRUMENT,
     "V": {262: "b", 263: 0, 264: 1, 267: 1, 269: 0, 146: 1} | INSTRUMENT,
+    "e": {324: "b", 263: 0} | INSTRUMENT,
     "x": {320: "b", 559: 0} | INSTRUMENT,
 }
 

@@ -164,8 +164,8 @@ def transfers(target, port):
                       "account": (lambda: port.to_account(7, sub), lambda: venue.free_funds("A", venue.firm.keys[sub]))}[target]
     before = funds()
     request()
-    wait_until(lambda: funds() != before)
-    return funds() > before + 6  # a funding payment may fall in between
+    wait_until(lambda: abs(funds() - before - 7) < 1)  # a funding payment may fall in between
+    return True
 
 
 def fetches_funds(port):

@@ -420,7 +420,9 @@ void AnswerFromHistory(const StoredOrder& order, OrderStep& step) {
 
 void AskByOrderId(OrderId order_id, OrderStep& step) {
   step.order_id = order_id;
-  standard::WriteOrderQuery(step.symbol.value(), {.order_id = order_id.value()}, step);
+  auto query = Decode<sbe::Query>(step.payload());
+  query.orderId(order_id.value()).putOrigClientOrderId("", 0);
+  step.payload_size = kMessageHeaderBytes + query.encodedLength();
 }
 
 // An accepted order causes no SessionEvent.

@@ -309,7 +309,7 @@ bool IsOrderMessage(const SessionEvent& event) {
 
 bool NeedsOrderState(const SessionEvent& event) {
   const std::optional<RequestNote> note = DecodeRequestNote(event.note);
-  return event.number != 0 && note &&
+  return event.number != 0 && event.kind != SessionEventKind::COPY && note &&
          (note->type == RequestType::kCancel || note->type == RequestType::kReplace) &&
          note->target.symbol != 0 && (note->target.order_id != 0 || !note->other_id.empty()) &&
          event.DetailAs<OrderSummary>().order_id == 0;
