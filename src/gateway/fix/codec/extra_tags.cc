@@ -53,7 +53,9 @@ bool IsExtra(const StandardTags& core, Tag number) {
 
 bool HasExtraTags(const Message& message) {
   const StandardTags* const core = CoreTagsOf(message.type());
-  return core != nullptr && std::ranges::any_of(message.fields(), [core](const Field& field) {
+  // Each message starts with 8, 9 and 35, and ends with 10.
+  const auto inner = message.fields().subspan(3, message.fields().size() - 4);
+  return core != nullptr && std::any_of(inner.begin(), inner.end(), [core](const Field& field) {
            return IsExtra(*core, field.tag);
          });
 }

@@ -52,7 +52,21 @@ std::size_t FindSoh(const char* text, std::size_t at) {
 bool HoldsData(Tag number) {
   static constexpr StandardTags kDataTags{89,  91,  96,  213, 349, 351, 353, 355,
                                           357, 359, 361, 363, 365, 446, 619, 622};
-  return number >= tag::kSignature && kDataTags.Has(number);
+  if (number < tag::kSignature) [[likely]] {
+    return false;
+  }
+  return kDataTags.Has(number);
+}
+
+// Where the data from `at` ends by the length in the previous field, or else `first_soh`.
+[[gnu::cold, gnu::noinline]] std::size_t EndOfData(std::string_view text, const Field& previous,
+                                                   Tag number, std::size_t at,
+                                                   std::size_t first_soh) {
+  const auto length =
+      static_cast<std::size_t>(ParseInt(text.substr(previous.offset, previous.size)).value_or(0));
+  const bool has_length =
+      previous.tag == LengthTagOf(number) && length < text.size() - at && text[at + length] == kSoh;
+  return has_length ? at + length : first_soh;
 }
 
 // The number of fields before the first field's tag comes again.
@@ -116,13 +130,8 @@ bool Message::Parse(std::string_view bytes) {
       return false;
     }
     std::size_t end = FindSoh(text, at);
-    if (HoldsData(number) && count > 0 && storage_[count - 1].tag == LengthTagOf(number))
-        [[unlikely]] {
-      const auto length =
-          static_cast<std::size_t>(ParseInt(ValueOf(storage_[count - 1])).value_or(0));
-      if (length < trailer - at && text[at + length] == kSoh) {
-        end = at + length;
-      }
+    if (HoldsData(number) && count > 0) [[unlikely]] {
+      end = EndOfData({text, trailer}, storage_[count - 1], number, at, end);
     }
     add(number, at, end);
     at = end + 1;

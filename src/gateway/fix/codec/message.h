@@ -39,12 +39,12 @@ class Fields {
  public:
   [[nodiscard]] bool Has(Tag wanted) const { return Find(wanted) != nullptr; }
   // Empty if the field is missing.
-  [[nodiscard]] std::string_view Text(Tag wanted) const {
+  [[nodiscard, gnu::always_inline]] std::string_view Text(Tag wanted) const {
     const Field* field = Find(wanted);
     return field != nullptr ? ValueOf(*field) : std::string_view();
   }
   // 0 if the field is missing or is not one character.
-  [[nodiscard]] char Char(Tag wanted) const {
+  [[nodiscard, gnu::always_inline]] char Char(Tag wanted) const {
     const std::string_view text = Text(wanted);
     return text.size() == 1 ? text[0] : '\0';
   }
@@ -72,7 +72,7 @@ class Fields {
   friend class Message;
   static constexpr std::size_t kBuckets = 256;
 
-  [[nodiscard]] const Field* Find(Tag wanted) const {
+  [[nodiscard, gnu::always_inline]] const Field* Find(Tag wanted) const {
     const std::size_t start = starts_ != nullptr ? starts_[wanted % kBuckets] : 0;
     for (std::size_t i = start; i < fields_.size(); ++i) {
       if (fields_[i].tag == wanted) {

@@ -53,12 +53,16 @@ bool IsDecimalText(std::string_view text) {
 }
 
 bool IsCountText(std::string_view text) {
-  return std::ranges::all_of(text, [](char c) { return IsDigit(c); }) &&
-         (text.size() <= std::numeric_limits<std::int64_t>::digits10 || ParseInt(text));
+  for (const char c : text) {
+    if (!IsDigit(c)) {
+      return false;
+    }
+  }
+  return text.size() <= std::numeric_limits<std::int64_t>::digits10 || ParseInt(text);
 }
 
 // Here and in HasListedValue, the value is not empty.
-bool HasFormat(FieldFormat format, std::string_view value) {
+[[gnu::always_inline]] inline bool HasFormat(FieldFormat format, std::string_view value) {
   switch (format) {
     case FieldFormat::kChar:
       return value.size() == 1;

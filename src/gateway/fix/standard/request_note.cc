@@ -71,6 +71,10 @@ std::size_t EncodeRequestNote(const RequestNote& note, std::span<std::byte> out)
   }
   for (const auto member : kNoteStrings) {
     std::string_view text = note.*member;
+    if (text.empty()) {
+      *end++ = std::byte{0};
+      continue;
+    }
     if (text.size() > room) [[unlikely]] {
       text = text.substr(0, member == &RequestNote::text ? room : 0);
     }

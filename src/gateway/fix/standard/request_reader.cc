@@ -62,13 +62,16 @@ bool RequestReader::ReadSymbol() {
 }
 
 void RequestReader::CheckExtraTags() {
+  if (request_.Has(tag::kAccount) || HasExtraTags(request_)) [[unlikely]] {
+    CheckEachExtraTag();
+  }
+}
+
+void RequestReader::CheckEachExtraTag() {
   if (request_.Has(tag::kAccount) &&
       request_.Int(tag::kAccount) != static_cast<std::int64_t>(context_.account.value())) {
     Refuse(RefusalCode::kUnknownAccount,
            {"UNKNOWN_ACCOUNT: Account (1) must be ", std::to_string(context_.account.value())});
-  }
-  if (!HasExtraTags(request_)) [[likely]] {
-    return;
   }
   if (const std::string why = WhyUnsupported(request_); !why.empty()) {
     RefuseAsUnsupported(why);

@@ -76,6 +76,7 @@ class RequestReader {
 
   std::int64_t ReadAmount(Tag amount_tag, int scale, const AmountReasons& reasons);
   void CheckExtraTags();
+  [[gnu::noinline]] void CheckEachExtraTag();
   bool IsServedHere(std::string_view name);
   void AppendText(std::initializer_list<std::string_view> parts);
 
