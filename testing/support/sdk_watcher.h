@@ -34,6 +34,12 @@ class SdkWatcher {
     if (client_ == nullptr) {
       throw std::runtime_error(error);
     }
+    // A new cluster opens its ports before it has created the market and funded the accounts.
+    for (const sdk::Side side : {sdk::Side::kBuy, sdk::Side::kSell}) {
+      sdk::NewOrder probe{.symbol = kSymbol, .side = side, .price = "100", .quantity = "0.1"};
+      probe.time_in_force = sdk::TimeInForce::kImmediateOrCancel;
+      EXPECT_TRUE(Await([&] { return client_->PlaceOrder(probe).ok(); }));
+    }
     client_->SubscribeTrades(kSymbol, [](const sdk::Trade& /*repeated by the order book*/) {});
     client_->SubscribeOrderBook(kSymbol, [this](const auto& change) { Apply(change); });
     client_->SubscribeStatus(kSymbol, [this](const sdk::StatusChange& change) {
