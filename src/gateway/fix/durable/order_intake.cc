@@ -149,7 +149,12 @@ void OrderIntake::OnSessionEvent(const SessionEvent& event) {
   if (event.next_in > number_) {
     awaited_ = Awaited::kNothing;
     if (request_.type() == MsgType::kOrderMassStatusRequest) {
-      next_mass_status_ns_ = now_ns + event.count * (kNsPerSecond / kMaxStatusReportsPerSecond);
+      // A firm's request searches every symbol of every account, even if no order is open.
+      constexpr std::int64_t kReportsPerFirmSearch = 1'000;
+      const bool is_whole_firm =
+          context_.logon.includes_sub_accounts && !request_.Has(tag::kAccount);
+      const std::int64_t reports = event.count + (is_whole_firm ? kReportsPerFirmSearch : 0);
+      next_mass_status_ns_ = now_ns + reports * (kNsPerSecond / kMaxStatusReportsPerSecond);
     }
     return;
   }
