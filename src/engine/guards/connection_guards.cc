@@ -8,6 +8,7 @@
 #include "engine/memory/keyed_table.h"
 #include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
+#include "engine/state/pair_table.h"
 #include "engine/state/pending_work.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
@@ -114,14 +115,18 @@ bool ConnectionGuards::BeginCommand(std::span<const std::byte> command, std::uin
 }
 
 bool ConnectionGuards::CancelForMigration(SymbolSlot symbol, std::uint64_t& budget) {
+  const PairTable& pairs = state_.orders.pairs;
+  MassCancels& cancels = matcher_.mass_cancels();
   bool is_done = true;
+  bool may_have_bound_orders = false;
   const auto cancel = [&](std::uint64_t account_id, bool only_own) {
     const AccountSlot account = state_.accounts.Find(account_id);
-    MassCancels& cancels = matcher_.mass_cancels();
-    is_done &= only_own
-                   ? CancelBoundOrders(state_.orders.pairs.Find(account, symbol), budget)
-                   : cancels.CancelWithin(budget, account, {.symbol = symbol}, EndReason::MIGRATION)
-                         .is_done;
+    if (only_own) {
+      may_have_bound_orders |= pairs[pairs.Find(account, symbol)].open_count != 0;
+    } else {
+      is_done &=
+          cancels.CancelWithin(budget, account, {.symbol = symbol}, EndReason::MIGRATION).is_done;
+    }
   };
   if (state_.sessions != nullptr && state_.rules() >= kRulesOfOrderGuards) {
     for (const auto& [key, session] : state_.sessions->sessions.rows()) {
@@ -133,6 +138,12 @@ bool ConnectionGuards::CancelForMigration(SymbolSlot symbol, std::uint64_t& budg
   if (HasConnections()) {
     for (const auto& [key, flag] : state_.guards->connections.rows()) {
       cancel(key[0], flag == kCommandGuardsOwnOrders);
+    }
+  }
+  // By pair, so that an account's many connections do not multiply the visits to its orders.
+  if (may_have_bound_orders) {
+    for (const std::uint32_t pair : pairs.slots()) {
+      is_done &= pairs[pair].symbol != symbol || CancelBoundOrders(pair, budget);
     }
   }
   return is_done;
