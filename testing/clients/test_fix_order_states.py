@@ -74,6 +74,7 @@ MATRICES = {
         F V,Y + F V,Y 97=Y > 8 V,Y 150=4, 9 V,Y 39=4 102=0
         D W 97=Y > 8 W 150=0""",
     "F a ClOrdID that is used again": f"{FILLED}\nF Y,X > 9 Y,X 39=2 37=ID\n{NEW}",
+    "F a ClOrdID that is used again, and replaced": f"{FILLED}\n{NEW}\nG Y,X 44=101 > 8 Y,X 150=5\nF Z,X > 9 Z,X 39=0",
     "G unknown order": "H X > 8 X 150=I 39=8 103=5",
     "G status during the order's life": """D X + H X > 8 X 150=0, 8 X 150=I 39=0 14=0
         sell 2 > 8 X 39=1

@@ -24,16 +24,19 @@ namespace lockstep::fix {
 
 void OrderStates::OnReport(std::span<const std::byte> event) {
   auto report = Decode<sbe::ExecutionReport>(event);
-  if (!standard::IsEndedStatus(report.orderStatusRaw()) ||
-      report.endReasonRaw() == sbe::EndReason::TRIGGERED) {
+  const bool has_ended = standard::IsEndedStatus(report.orderStatusRaw()) &&
+                         report.endReasonRaw() != sbe::EndReason::TRIGGERED;
+  if (!has_ended && report.execTypeRaw() != sbe::ExecType::REPLACED) {
     return;
   }
+  const std::string_view current_id = report.getClientOrderIdAsStringView();
+  const std::string_view id = has_ended ? current_id : report.getRequestClientOrderIdAsStringView();
   EndedOrder& order = ended_[ended_count_++ % ended_.size()];
-  order.order_id = report.orderId();
+  order.order_id = has_ended ? report.orderId() : 0;
   order.symbol = report.header().symbol();
   order.status = report.orderStatusRaw();
-  order.client_id_size = static_cast<std::uint8_t>(
-      report.getClientOrderIdAsStringView().copy(order.client_id.data(), order.client_id.size()));
+  order.client_id_size =
+      static_cast<std::uint8_t>(id.copy(order.client_id.data(), order.client_id.size()));
 }
 
 std::optional<OrderState> OrderStates::FindRecent(const SessionEvent& event) const {
@@ -48,6 +51,9 @@ std::optional<OrderState> OrderStates::FindRecent(const SessionEvent& event) con
     if (order.symbol == note.target.symbol &&
         (note.target.order_id != 0 ? order.order_id == note.target.order_id
                                    : id == note.other_id)) {
+      if (order.order_id == 0) {
+        break;
+      }
       return OrderState{.order_id = order.order_id, .status = order.status};
     }
   }

@@ -51,7 +51,7 @@ class OrderStates {
 
  private:
   struct EndedOrder {
-    std::uint64_t order_id = 0;
+    std::uint64_t order_id = 0;  // 0: a replace has given up the client id, and its order goes on
     std::uint32_t symbol = 0;
     std::uint8_t status = 0;
     std::uint8_t client_id_size = 0;

@@ -1,5 +1,6 @@
 #include "gateway/fix/standard/order_lookup.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <ranges>
@@ -13,6 +14,9 @@
 
 namespace lockstep::fix {
 namespace {
+
+// A customer can cause a scan with each cancel, so it must be short.
+constexpr std::size_t kOrdersScanned = 128;
 
 // Ignores orders that were placed after `time_ns`, and notes in `is_reused` if one has a client id.
 std::optional<StoredOrder> FindPlacedBy(const HistoryView& view, const OrderName& name,
@@ -83,14 +87,14 @@ OrderState FindOrderState(const HistoryView& view, const OrderName& name, std::i
                                                        {.from_id = std::nullopt,
                                                         .start_ns = std::nullopt,
                                                         .end_ns = time_ns,
-                                                        .limit = kRowsPerStep});
+                                                        .limit = kOrdersScanned});
   for (const StoredOrder& order : std::views::reverse(earlier)) {
     const std::string& id = order.client_order_id;
     if (!id.empty() && (id == name.client_id || id == name.first_id)) {
       return StateAt(view, order, time_ns);
     }
   }
-  return {.is_unavailable = earlier.size() == kRowsPerStep};
+  return {.is_unavailable = earlier.size() == kOrdersScanned};
 }
 
 }  // namespace lockstep::fix

@@ -32,7 +32,7 @@ struct OrderName {
                                                         const OrderName& name);
 
 // The order as it was after the log entry of that time, whatever has happened since.
-// Cost: a few reads, or a scan of up to kRowsPerStep orders if the client id was used again later.
+// Cost: a few reads, or a short scan of earlier orders if the client id was used again later.
 // A scan sets `has_scanned`.
 [[nodiscard]] OrderState FindOrderState(const HistoryView& view, const OrderName& name,
                                         std::int64_t time_ns, bool& has_scanned);
