@@ -23,6 +23,7 @@
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "testing/support/logged_event.h"
 
 namespace lockstep::simulation {
 namespace {
@@ -37,7 +38,7 @@ std::uint32_t SumWithoutStamps(std::span<const std::byte> event) {
   const std::span<const std::byte> bytes(copy.data(), event.size());
   sbe::ReplyHeader reply = ReplyHeaderOf(bytes);
   reply.matchedNs(0).sentNs(0);
-  return Crc32c(bytes);
+  return Crc32c(testing_support::WithoutEmptyTerms(bytes));
 }
 
 bool HasReply(std::uint16_t template_id) {

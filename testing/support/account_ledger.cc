@@ -6,6 +6,7 @@
 #include "client/wire.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "testing/support/logged_event.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -32,7 +33,7 @@ void AccountLedger::RecordEvent(std::span<const std::byte> message) {
   std::uint64_t hash = 0;
   if (auto report = As<sbe::ExecutionReport, 2>(copy)) {
     sequence = report->reply().privateSequence();
-    hash = HashWithoutStamps(copy, report->reply());
+    hash = HashWithoutStamps(testing_support::WithoutEmptyTerms(copy), report->reply());
   } else if (auto update = As<sbe::BalanceUpdate>(copy)) {
     sequence = update->reply().privateSequence();
     hash = HashWithoutStamps(copy, update->reply());
