@@ -46,10 +46,10 @@ from test_openapi_auth import PASSWORD, totp
 PARAMETERS = {f"{one.method} {one.path}": one.names for one in TRADING}
 # The greedy customer is no feed, the exchange has one cluster and no proof of liabilities, and an open position fixes two settings.
 REFUSED_HERE = {"POST /fapi/v1/feedPrice": "-1002", "PostPrice": "reason 72", "POST /sapi/v1/asset/transfer": "-1130", "GET /sapi/v1/account/liabilityProof": "No proof",
-                "POST /fapi/v1/marginType": "-4046", "POST /fapi/v1/positionSide/dual": "-4059"}
+                "POST /fapi/v1/marginType": "-4046", "POST /fapi/v1/positionSide/dual": "-4059", "TransferOut": "PERMISSION_DENIED"}
 OWN_IDS = re.compile(r"(?!orig|cancelOrig).*[cC]lient(Order|Algo)Id")  # a flood would repeat them
 BINARY_RESPONSES = {"Challenge", "LogonAck", "SessionReject", "ResendEnd", "Redirect", "NewLeaderEvent", "SubscribeAck", "FeedResendEnd"}
-FIX_RESPONSES = {"8", "9", "r", "W", "X", "Y", "y"}
+FIX_RESPONSES = {"8", "9", "r", "W", "X", "Y", "f", "y"}
 STREAMS = {Streams: [*test_stream_names.SPOT, *(f"/topic/market/{kind}/btcusdt" for kind in ("trade", "depth", "auction")), "/topic/cluster/leader"],
            FuturesStreams: [*test_stream_names.FUTURES, "btcusdt@forceOrder", "!forceOrder@arr"]}
 
@@ -209,11 +209,14 @@ class Walk:
         for change in (11, 12, 13):  # margin, wallet and fund
             ask("ChangeHolding", symbol=CONTRACT, change=change, value=1)
         ask("PostPrice")
+        ask("InternalTransfer", targetAccount=self.venue.users.greedy[1]["accountId"], asset=1, amount=1)
+        ask("TransferOut")
         ask("ResendRequest", fromSequence=1)
         ask("FeedResendRequest", count=256)
         ask("Heartbeat")
-        for kind in (1, 2, 3):
+        for kind in (1, 2, 3, 4):
             ask("Subscribe", kind=kind)
+        ask("Subscribe", symbol=CONTRACT, kind=5)
         connection.socket.sendall(connection.encode(binary_call("Logout")))
 
     def _fix_session(self, connection: Fix) -> None:
@@ -243,5 +246,7 @@ class Walk:
         book = [(264, 5_000 if connection.is_binance else 0), (267, 2), (269, 0), (269, 1), (146, 1), (55, "BTCUSDT")]
         for kind in (1, 2) if connection.is_binance else (0, 1, 2):  # a snapshot, a subscription and its end
             self._ask(connection, Call("V", [(262, "book" if kind else "{}"), (263, kind), *book]))
+        if not connection.is_binance:
+            self._ask(connection, Call("e", {324: "{}", 55: "BTCUSDT", 263: 0}))
         self._ask(connection, Call("x", {320: "{}", 559: 4}))
         self._fix_session(connection)
