@@ -46,6 +46,7 @@ TEST(ShortfallBoardTest, AnAccountWithoutFundsIsRefusedAtOnceAndCausesFewFetches
   ++now_ns;
   EXPECT_GT(board.Post(8, 1, 1, now_ns), modest);
   EXPECT_EQ(board.Post(7, 1, 1, now_ns), 0U);
+  EXPECT_EQ(board.Take(now_ns).size(), 1U);
   EXPECT_NE(board.Post(7, 1, 1, Board::kMemoryNs), 0U);
 }
 
