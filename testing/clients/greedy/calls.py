@@ -46,7 +46,7 @@ from test_openapi_auth import PASSWORD, totp
 PARAMETERS = {f"{one.method} {one.path}": one.names for one in TRADING}
 # The greedy customer is no feed, the exchange has one cluster and no proof of liabilities, and an open position fixes two settings.
 REFUSED_HERE = {"POST /fapi/v1/feedPrice": "-1002", "PostPrice": "reason 72", "POST /sapi/v1/asset/transfer": "-1130", "GET /sapi/v1/account/liabilityProof": "No proof",
-                "POST /fapi/v1/marginType": "-4046", "POST /fapi/v1/positionSide/dual": "-4059", "TransferOut": "PERMISSION_DENIED"}
+                "POST /fapi/v1/marginType": "-4046", "POST /fapi/v1/positionSide/dual": "-4059", "TransferOut": "INVALID_DEFINITION"}
 OWN_IDS = re.compile(r"(?!orig|cancelOrig).*[cC]lient(Order|Algo)Id")  # a flood would repeat them
 BINARY_RESPONSES = {"Challenge", "LogonAck", "SessionReject", "ResendEnd", "Redirect", "NewLeaderEvent", "SubscribeAck", "FeedResendEnd"}
 FIX_RESPONSES = {"8", "9", "r", "W", "X", "Y", "f", "y"}
