@@ -112,14 +112,6 @@ void HeldCountdowns::Import(SymbolSlot symbol, const MigratedCountdown& part) {
   }
 }
 
-void HeldCountdowns::ForgetImported(SymbolSlot symbol) {
-  TakeAll(symbol, [&](std::uint32_t pair, const HeldCountdown& held) {
-    if (held.is_part == 0) {
-      state_.guards->countdowns.Put({pair}, held);
-    }
-  });
-}
-
 void HeldCountdowns::Resume(SymbolSlot symbol, MassCancels& cancels) {
   std::uint64_t budget = cancels.Budget();
   TakeAll(symbol, [&](std::uint32_t pair, const HeldCountdown& held) {

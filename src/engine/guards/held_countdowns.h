@@ -31,8 +31,6 @@ class HeldCountdowns {
   // The symbol freezes. Cost: a pass over the pairs, if any countdown runs.
   void Hold(SymbolSlot symbol);
   void Import(SymbolSlot symbol, const MigratedCountdown& part);
-  // A new round of the copy begins, which brings the countdowns that still run.
-  void ForgetImported(SymbolSlot symbol);
   // The symbol has opened. Cancels the orders that are overdue, and starts the other countdowns.
   void Resume(SymbolSlot symbol, MassCancels& cancels);
   // The symbol belongs to another cluster. Returns how many of its parts are dropped.

@@ -219,20 +219,6 @@ TEST_F(OrderGuardsTest, AClientThatRenewsOnAllClustersKeepsItsOrdersThroughALong
   EXPECT_EQ(Orders(b_), 0U);
 }
 
-TEST_F(OrderGuardsTest, ALaterCopyReplacesTheCountdownsOfAnEarlierOne) {
-  Quote();
-  Countdown(a_, 500);
-  Freeze(a_);
-  Copy(a_, b_);
-  a_.Migrate(Step::EXPORT_BACK, number_);
-  Countdown(a_, 0);
-  const Report later = a_.Migrate(Step::EXPORT_SYMBOL, number_ + 1);
-  Copy(a_, b_);
-  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, number_, later).role, Role::OPEN);
-  PassSecond();
-  EXPECT_EQ(Orders(b_), 1U);
-}
-
 TEST_F(OrderGuardsTest, ATargetUnderOlderRulesRefusesACountdown) {
   Quote();
   Countdown(a_, 500);

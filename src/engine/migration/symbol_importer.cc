@@ -165,7 +165,6 @@ RejectReason SymbolImporter::ImportDefinition(MigratedSymbol part, SymbolMigrati
     record.filters = symbol.record.filters;
     state_.symbols.Overwrite(symbol, record, state_.assets);
     state_.symbols.SetAuction(symbol, {});  // its part follows the orders
-    HeldCountdowns(state_).ForgetImported(slot);
   }
   state_.symbols.SetDelisting(state_.symbols[slot], part.delist_ns);
   WriteDefinitionImage(reporter_, state_.symbols[slot]);
