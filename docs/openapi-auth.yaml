@@ -532,7 +532,7 @@ components:
     Permissions:
       type: array
       minItems: 1
-      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED, WITHDRAW, SUPPORT, RISK, FINANCE, CUSTODY]}
+      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED, WITHDRAW, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS]}
     Addresses:
       type: array
       maxItems: 50
@@ -573,7 +573,7 @@ components:
         name: {$ref: '#/components/schemas/Name'}
         createdAt: {$ref: '#/components/schemas/Time'}
         isOperator: {type: boolean}
-        roles: {type: array, items: {type: string, enum: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY]}}
+        roles: {type: array, items: {type: string, enum: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS]}}
         hasAuthenticator: {type: boolean}
         recoveryCodesLeft: {type: integer}
         accounts:

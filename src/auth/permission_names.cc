@@ -21,7 +21,8 @@ constexpr std::array kPermissionNames = {PermissionName{"READ", kPermissionRead}
                                          PermissionName{"SUPPORT", kPermissionSupport},
                                          PermissionName{"RISK", kPermissionRisk},
                                          PermissionName{"FINANCE", kPermissionFinance},
-                                         PermissionName{"CUSTODY", kPermissionCustody}};
+                                         PermissionName{"CUSTODY", kPermissionCustody},
+                                         PermissionName{"EVENTS", kPermissionEvents}};
 
 }  // namespace
 

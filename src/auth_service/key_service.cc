@@ -79,7 +79,7 @@ AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
     if (bit == 0) {
       return Refuse(AuthErrorKind::kBadRequest,
                     "Permissions are READ, TRADE, TRANSFER, WITHDRAW and FEED, and the roles "
-                    "SUPPORT, RISK, FINANCE, CUSTODY and ADMIN.");
+                    "SUPPORT, RISK, FINANCE, CUSTODY, EVENTS and ADMIN.");
     }
     permissions |= bit;
   }

@@ -12,7 +12,7 @@ std::uint32_t RolesOf(const User& user) { return user.is_operator ? kAllRoles : 
 AuthResult<bool> AssignRoles(User& user, std::uint32_t roles) {
   if ((roles & ~kAllRoles) != 0) {
     return Refuse(AuthErrorKind::kBadRequest,
-                  "Roles are SUPPORT, RISK, FINANCE, CUSTODY and ADMIN.");
+                  "Roles are SUPPORT, RISK, FINANCE, CUSTODY, EVENTS and ADMIN.");
   }
   user.is_operator = (roles & kPermissionAdmin) != 0;
   user.roles = user.is_operator ? 0 : roles;

@@ -14,13 +14,15 @@ inline constexpr std::uint32_t kPermissionAdmin = 8;
 inline constexpr std::uint32_t kPermissionFeed = 16;      // post index prices for contracts
 inline constexpr std::uint32_t kPermissionWithdraw = 32;  // request and cancel own withdrawals
 // Operators' roles. ADMIN may do everything that they may.
-inline constexpr std::uint32_t kPermissionSupport = 64;   // read the admin API
-inline constexpr std::uint32_t kPermissionRisk = 128;     // also halt markets and freeze accounts
-inline constexpr std::uint32_t kPermissionFinance = 256;  // also approve withdrawals, collect fees
-inline constexpr std::uint32_t kPermissionCustody = 512;  // credit deposits and pay withdrawals
+inline constexpr std::uint32_t kPermissionSupport = 64;    // read the admin API
+inline constexpr std::uint32_t kPermissionRisk = 128;      // also halt markets and freeze accounts
+inline constexpr std::uint32_t kPermissionFinance = 256;   // also approve withdrawals, collect fees
+inline constexpr std::uint32_t kPermissionCustody = 512;   // credit deposits and pay withdrawals
+inline constexpr std::uint32_t kPermissionEvents = 1'024;  // read the event stream
 inline constexpr std::uint32_t kReadingRoles =
     kPermissionSupport | kPermissionRisk | kPermissionFinance;
-inline constexpr std::uint32_t kAllRoles = kPermissionAdmin | kReadingRoles | kPermissionCustody;
+inline constexpr std::uint32_t kAllRoles =
+    kPermissionAdmin | kReadingRoles | kPermissionCustody | kPermissionEvents;
 
 // Nobody can grant these two. They are what remains of a key that the Auth service has not
 // confirmed for too long.

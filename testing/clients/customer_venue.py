@@ -10,7 +10,7 @@ from exchange import LOCKSTEP, wait_until
 from rest import Rest, now_ms
 from test_openapi_auth import PASSWORD
 
-ROLES = ("SUPPORT", "RISK", "FINANCE", "CUSTODY", "ADMIN")
+ROLES = ("SUPPORT", "RISK", "FINANCE", "CUSTODY", "EVENTS", "ADMIN")
 
 
 def admin(address, key, command, code=0):
