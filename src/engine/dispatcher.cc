@@ -256,10 +256,7 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     return;
   }
 
-  if ((current.context.request_id_high | current.context.request_id_low) == 0) {
-    parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
-    Dispatch(command);
-  } else if (const auto [outcome, is_new, rejection] = Admit(upcoming); is_new) {
+  if (const auto [outcome, is_new, rejection] = Admit(upcoming); is_new) {
     // The request is already remembered; only its outcome is still to be filled in.
     outcome->log_position = parts_.state.clock.log_position;
     outcome->command_index = index;
@@ -287,6 +284,10 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
 
 // The loop runs at most twice. A second call of Admit would keep the compiler from inlining it.
 Deduplicator::Verdict Dispatcher::Admit(const LookAhead::Upcoming& upcoming) {
+  if ((parts_.current.context.request_id_high | parts_.current.context.request_id_low) == 0) {
+    parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
+    return {&unremembered_, true, RejectReason::NONE};
+  }
   for (;;) {
     const Deduplicator::Verdict verdict =
         parts_.requests.Admit(parts_.current.context, upcoming.hashes);

@@ -6,6 +6,7 @@
 #include "base/os/large_buffer.h"
 #include "engine/dispatcher.h"
 #include "engine/engine_parts.h"
+#include "engine/engine_view.h"
 #include "engine/perpetual/perpetual_markets.h"
 #include "engine/queries.h"
 #include "engine/snapshot/auditor.h"
@@ -160,6 +161,8 @@ std::vector<AccountId> MatchingEngine::Accounts() const {
   }
   return accounts;
 }
+
+EngineView MatchingEngine::View() const { return EngineView(parts()); }
 
 const ServiceRecords* MatchingEngine::records() const { return parts().state.records.get(); }
 

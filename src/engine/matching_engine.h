@@ -28,6 +28,7 @@
 namespace lockstep {
 
 class Dispatcher;
+class EngineView;
 class ServiceRecords;
 struct EngineParts;
 
@@ -68,6 +69,8 @@ class MatchingEngine final : public StateMachine {
   [[nodiscard]] bool IsFunded(AccountId account) const;
   // The accounts that have a row, in order of creation.
   [[nodiscard]] std::vector<AccountId> Accounts() const;
+  // Valid until the next entry or snapshot.
+  [[nodiscard]] EngineView View() const;
 
   // The services' records; null if the log has never had any.
   [[nodiscard]] const ServiceRecords* records() const;

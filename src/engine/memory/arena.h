@@ -46,6 +46,8 @@ class Arena {
   // Whether the system provided all pages at construction.
   [[nodiscard]] bool is_prefaulted() const { return prefault_; }
 
+  [[nodiscard]] std::span<std::byte> bytes() const { return {memory_, size_}; }
+
   // Zeroes all bytes. The arrays keep their addresses.
   void Clear();
 
