@@ -24,9 +24,10 @@ constexpr double kPlannedShare = 0.7;
 constexpr double kConsensusNs = 1'100;
 // That cost is spread over three threads: media driver, consensus, engine.
 constexpr double kConsensusThreads = 3;
-// A snapshot of a million resting orders takes 208 MB. A node keeps two snapshots.
+// A snapshot of a million resting orders takes 208 MB. A node keeps two snapshots, and up to
+// six more for the event stream.
 constexpr double kSnapshotBytesPerOrder = 208;
-constexpr double kSnapshots = 2;
+constexpr double kSnapshots = 8;
 constexpr double kBytesPerConnection = 1'536;
 // Extra engine time for a perpetual contract order that trades.
 constexpr double kContractOrderNs = 2'000;

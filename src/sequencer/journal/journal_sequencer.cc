@@ -16,6 +16,7 @@
 #include "sequencer/journal/log_reader.h"
 #include "sequencer/journal/rules_activation.h"
 #include "sequencer/journal/segment.h"
+#include "sequencer/kept_snapshots.h"
 
 namespace lockstep {
 namespace {
@@ -73,7 +74,10 @@ JournalSequencer::JournalSequencer(JournalOptions options)
           snapshots_,
           {.log = [this](std::int64_t position) { return MakeDurable(position); },
            .other = options_.snapshot_gate},
-          [this](std::int64_t position) { return RemoveSegmentsBefore(log_directory_, position); },
+          [this](std::int64_t position) {
+            const KeptSnapshots kept(options_.directory, options_.keep_bytes);
+            return RemoveSegmentsBefore(log_directory_, std::min(position, kept.Update()));
+          },
           options_.warn) {}
 
 JournalSequencer::~JournalSequencer() {

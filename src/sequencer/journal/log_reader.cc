@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/limits.h"
 #include "base/os/posix_file.h"
 #include "sequencer/journal/loaded_segment.h"
 
@@ -178,6 +179,40 @@ Status ZeroRange(const Segment& segment, std::int64_t from, std::int64_t to) {
 Result<LogEnd> ReadLog(const std::vector<Segment>& segments, std::int64_t start,
                        const FrameVisitor& visit) {
   return Reader(segments, start, visit).Run();
+}
+
+Status ReadCommittedEntries(const std::vector<Segment>& segments, std::int64_t from,
+                            std::int64_t until, const FrameVisitor& visit) {
+  constexpr auto kMaxFrameBytes = static_cast<std::int64_t>(FrameBytes(limits::kMaxBatchBytes));
+  std::vector<std::byte> buffer;
+  for (const Segment& segment : segments) {
+    if (from >= segment.End() || from >= until) {
+      continue;
+    }
+    if (from < segment.base) {
+      return {StatusCode::kNotFound, segment.path + ": the log before this segment is gone"};
+    }
+    from = std::max(from, segment.FirstFrame());
+    const std::int64_t first = from;
+    buffer.resize(
+        static_cast<std::size_t>(std::min(until + kMaxFrameBytes, segment.End()) - first));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(segment.path, O_RDONLY));
+    LOCKSTEP_ASSIGN_OR_RETURN(const std::size_t got,
+                              ReadAt(file.get(), segment.path, buffer, first - segment.base));
+    while (from < std::min(until, segment.End())) {
+      FrameView frame{};
+      const auto bytes =
+          std::span(buffer).first(got).subspan(static_cast<std::size_t>(from - first));
+      if (const char* const wrong = ReadFrame(bytes, from, frame)) {
+        return {StatusCode::kCorruption, Where(segment, from) + ": " + wrong};
+      }
+      from = frame.header.kind == FrameKind::kSegmentEnd ? segment.End() : frame.EndPosition();
+      if (frame.header.kind == FrameKind::kEntry && from <= until) {
+        visit(frame);
+      }
+    }
+  }
+  return Status::Ok();
 }
 
 Status CutTail(const std::vector<Segment>& segments, const LogEnd& end) {

@@ -13,6 +13,7 @@
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/snapshot_checksums.h"
+#include "sequencer/kept_snapshots.h"
 
 namespace lockstep {
 namespace {
@@ -158,10 +159,13 @@ Result<LastEntry> LogGuard::FindEnd(const RecordingLog& terms, std::int64_t wall
 // Aeron cannot start from a snapshot that is newer than its log.
 Status LogGuard::Repair(RecordingLog& terms, const LastEntry& end) const {
   Status status = terms.FitTo(end.position - log_base_, recordings_);
-  const SnapshotStore snapshots = SnapshotsIn(directory_);
-  for (const std::int64_t position : snapshots.Positions().value_or(std::vector<std::int64_t>())) {
-    if (status.ok() && position > end.position) {
-      status = RemoveFile(snapshots.PathOf(position));
+  for (const SnapshotStore& snapshots :
+       {SnapshotStore(KeptSnapshots::DirectoryIn(directory_), nullptr), SnapshotsIn(directory_)}) {
+    for (const std::int64_t position :
+         snapshots.Positions().value_or(std::vector<std::int64_t>())) {
+      if (status.ok() && position > end.position) {
+        status = RemoveFile(snapshots.PathOf(position));
+      }
     }
   }
   return status;
