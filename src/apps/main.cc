@@ -12,6 +12,7 @@ int main(int argc, char** argv) {
     lockstep::AddDemoCommand(root, exit_code);
     lockstep::AddDoctorCommand(root, exit_code);
     lockstep::AddEdgeCommand(root, exit_code);
+    lockstep::AddEventsCommand(root, exit_code);
     lockstep::AddExchangeCommand(root, exit_code);
     lockstep::AddFeederCommand(root, exit_code);
     lockstep::AddNodeCommand(root, exit_code);

@@ -75,6 +75,9 @@ close_markets = true
 detect_copies = true
 guard_starts = true
 
+[events]
+keep_mib = 1024
+
 )",
                      InternalAddressesOf(layout));
 }

@@ -137,6 +137,14 @@ void ExchangeProcess::MakeAdminGateway() {
                                       .audit = *audit_,
                                       .loop = first_trading_loop(),
                                       .revoked = keys_->revoked()});
+  event_stream_ =
+      std::make_unique<EventHandler>(EventHandler::Dependencies{.config = config_,
+                                                                .clock = log_clock_,
+                                                                .keys = keys_->store(),
+                                                                .audit = *audit_,
+                                                                .loop = first_trading_loop(),
+                                                                .driver = driver_,
+                                                                .sequencer = *sequencer_});
   visitor_routes_ = std::make_unique<VisitorRoutes>(
       config_, DemoFunds::Dependencies{.clock = log_clock_,
                                        .keys = keys_->store(),
@@ -217,6 +225,7 @@ Status ExchangeProcess::AddWebRoutes(std::vector<WebRoute>& routes) {
   }
   routes.push_back({.path = "/trace", .http = &traces_});
   routes.push_back({.path = "/admin", .http = &admin_->handler(), .is_reserved = true});
+  routes.push_back({.path = "/events", .http = event_stream_.get()});
   // Served during startup too.
   routes.push_back(
       {.path = "/node", .http = revocations_.get(), .always_serves = true, .is_reserved = true});

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdlib>
 #include <functional>
-#include <random>
 #include <span>
 #include <utility>
 
@@ -13,6 +12,7 @@
 #include "base/logging.h"
 #include "base/os/plain_text.h"
 #include "base/threads/thread_kind.h"
+#include "node/config/hash_seed.h"
 #include "node/config/host_port.h"
 #include "node/dev/exchange_dev.h"
 #include "protocol/rules.h"
@@ -31,12 +31,6 @@ constexpr std::uint64_t kCommandsPerStep = 1'024;
 void StopOnStall() {
   LogError("sequencer", "a reader of the event ring is blocked: stopping");
   std::_Exit(kExitStalled);
-}
-
-EngineLimits WithSeed(EngineLimits limits) {
-  std::random_device random;
-  limits.hash_seed = std::uint64_t{random()} << 32U | random();
-  return limits;
 }
 
 std::vector<EventRing::Reader*> AttachReaders(EventRing& events, std::size_t count) {
@@ -303,6 +297,9 @@ bool ExchangeProcess::Stop() {
   }
   sbe_.Stop();
   fix_.Stop();
+  if (event_stream_ != nullptr) {
+    event_stream_->Stop();
+  }
   keys_->Stop();
   partition_.Stop();
   StopAll(trading_loops_);

@@ -51,6 +51,7 @@
 #include "node/config/member_secret.h"
 #include "node/dev/dev_setup.h"
 #include "node/dev/visitor_routes.h"
+#include "node/events/event_handler.h"
 #include "node/node_partition.h"
 #include "node/recovery/node_timeline.h"
 #include "node/roles/node_role.h"
@@ -197,6 +198,7 @@ class ExchangeProcess {
   std::unique_ptr<HttpHandler> traced_rest_;
   std::unique_ptr<AdminGateway> admin_;
   std::unique_ptr<RevocationHandler> revocations_;
+  std::unique_ptr<EventHandler> event_stream_;
   NodeRecords records_;
   std::unique_ptr<VisitorRoutes> visitor_routes_;
   const std::unique_ptr<NodeRole> role_;  // uses the members above

@@ -21,6 +21,7 @@ void AddCoordinatorCommand(CLI::App& root, int& exit_code);
 void AddDemoCommand(CLI::App& root, int& exit_code);
 void AddDoctorCommand(CLI::App& root, int& exit_code);
 void AddEdgeCommand(CLI::App& root, int& exit_code);
+void AddEventsCommand(CLI::App& root, int& exit_code);
 void AddExchangeCommand(CLI::App& root, int& exit_code);
 void AddFeederCommand(CLI::App& root, int& exit_code);
 void AddNodeCommand(CLI::App& root, int& exit_code);

@@ -77,8 +77,8 @@ RestRequest MakeSignedRequest(RestMethod method, std::string_view path, RestPara
   };
   RestRequest request{
       .method = method, .target = signed_target(parameters), .api_key = credentials.api_key};
-  constexpr std::array<std::string_view, 6> kOperatorRoots = {
-      "/admin/", "/coordinator/", "/cluster/", "/node/", "/auth/", "/metrics"};
+  constexpr std::array<std::string_view, 7> kOperatorRoots = {
+      "/admin/", "/coordinator/", "/cluster/", "/node/", "/auth/", "/events/", "/metrics"};
   if (std::ranges::any_of(kOperatorRoots, [&](auto root) { return path.starts_with(root); })) {
     AddSignedRoute(parameters, method, path);
     request.target_without_route = std::exchange(request.target, signed_target(parameters));

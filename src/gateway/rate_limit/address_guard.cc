@@ -61,6 +61,10 @@ std::optional<HttpReply> AddressGuard::Refuse(const HttpRequest& request) {
     auto rejected = RejectIfBanned(request);
     return rejected && !IsUrgentRequest(request) ? std::move(rejected) : std::nullopt;
   }
+  // A reader that follows the event stream asks far more often than an address may.
+  if (is_operator_ && IsAtOrBelow(path, "/events") && is_operator_(request)) {
+    return std::nullopt;
+  }
   if (is_operator_ && (IsAtOrBelow(path, "/admin") || IsAtOrBelow(path, "/node")) &&
       limits_.IsExhausted(request.peer_address(), request.received_ns()) && is_operator_(request)) {
     return std::nullopt;

@@ -239,6 +239,15 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"snapshot", "interval_seconds",
        scaled(config.engine_thread.snapshot_interval_ns, kNsPerSecond, 1'000'000)},
       {"history", "keep_seconds", setting::HistoryTime(config.history_keep_seconds)},
+      {"events", "keep_mib",
+       setting::Number(
+           0, 1 << 24,
+           [&config](std::int64_t value) { config.event_keep_bytes = value * kMebibyte; })},
+      {"events", "replays",
+       setting::Number(0, 16,
+                       [&config](std::int64_t value) {
+                         config.event_replays = static_cast<std::size_t>(value);
+                       })},
       {"engine", "max_accounts", pool(config.engine.max_accounts, 1 << 24)},
       {"engine", "max_assets", pool(config.engine.max_assets, 4'096)},
       {"engine", "max_symbols", pool(config.engine.max_symbols, 4'096)},

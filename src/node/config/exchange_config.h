@@ -159,6 +159,9 @@ struct ExchangeConfig {
 
   // How long history retains closed orders, fills and trades; 0: forever.
   std::int64_t history_keep_seconds = 0;
+  // The event stream: how much log stays for its readers, and how many replays may serve them.
+  std::int64_t event_keep_bytes = 0;
+  std::size_t event_replays = 2;
   JournalOptions journal;  // the process sets directory and clock
   bool fast_path = true;   // see sequencer/fast_path.h
   EngineThreadOptions engine_thread;

@@ -3,10 +3,12 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "base/logging.h"
 #include "base/time_units.h"
+#include "sequencer/kept_snapshots.h"
 #include "sequencer/members/purge_rule.h"
 
 namespace lockstep {
@@ -29,6 +31,11 @@ Status LogPurger::Request(std::int64_t position) {
 }
 
 void LogPurger::Step() {
+  if (const std::int64_t snapshot = parts_.sequencer.snapshot_position();
+      std::exchange(kept_for_snapshot_, snapshot) != snapshot) {
+    kept_from_ =
+        KeptSnapshots(parts_.config.data_directory, parts_.config.event_keep_bytes).Update();
+  }
   std::int64_t position = requested_.load();
   // A purge that is requested meanwhile runs on the next call.
   if (position != 0 && Purge(position)) {
@@ -48,8 +55,8 @@ void LogPurger::PurgeIfDue() {
   }
   std::vector<LogNeed> needs = parts_.peers.LogNeeds();
   needs.push_back({.older_snapshot = parts_.sequencer.older_snapshot_position()});
-  const std::int64_t position =
-      std::min(PurgeablePosition(needs, parts_.config.absence_limit_ns), parts_.feed.NeededFrom());
+  const std::int64_t position = std::min({PurgeablePosition(needs, parts_.config.absence_limit_ns),
+                                          parts_.feed.NeededFrom(), kept_from_});
   // Only whole segments can be removed.
   if (parts_.config.absence_limit_ns != 0 && position > purged_for_ &&
       position - parts_.sequencer.log_start() >=

@@ -39,6 +39,9 @@ class LogPurger {
 
   const Parts parts_;
   std::atomic<std::int64_t> requested_{0};
+  // What the readers of events need, as of this snapshot.
+  std::int64_t kept_from_ = 0;
+  std::int64_t kept_for_snapshot_ = -1;
   std::int64_t purged_for_ = 0;  // log position of the last purge
 };
 

@@ -32,6 +32,7 @@
 #include "node/standby/standby_replay.h"
 #include "protocol/text/json_writer.h"
 #include "sequencer/directory_lock.h"
+#include "sequencer/kept_snapshots.h"
 
 namespace lockstep {
 namespace {
@@ -42,6 +43,22 @@ namespace fs = std::filesystem;
 std::string PlainPath(const std::string& path) {
   std::error_code ignored;
   return fs::weakly_canonical(fs::absolute(path, ignored) / "x", ignored).parent_path().string();
+}
+
+// Links the standby's log and snapshots into the seed, for readers of events that are still behind it.
+void KeepAsPredecessor(const std::string& standby, const std::string& to) {
+  const auto options = fs::copy_options::recursive | fs::copy_options::create_hard_links;
+  std::error_code error;
+  fs::create_directories(StandbyLogDirectory(to), error);
+  if (!error) {
+    fs::copy(StandbyLogDirectory(standby), StandbyLogDirectory(to), options, error);
+  }
+  if (!error) {
+    fs::copy(data_part::kSnapshots.In(standby), data_part::kSnapshots.In(to), options, error);
+  }
+  if (error) {
+    LogWarning("promote", "the earlier events are not kept: {}", error.message());
+  }
 }
 
 // Lifetime: created when the standby's directory has been locked.
@@ -129,6 +146,7 @@ Status Promotion::ReplaceStandby() {
   WriteReport(seed.summary);
   LOCKSTEP_RETURN_IF_ERROR(WritePromotionRecord(data_, record_));
   LOCKSTEP_RETURN_IF_ERROR(ExportSeed(incoming, seed.manifest));
+  KeepAsPredecessor(data_, KeptSnapshots::PredecessorIn(incoming, position));
   return InstallBackup(data_, seed.manifest);
 }
 

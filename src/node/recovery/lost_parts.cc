@@ -29,6 +29,7 @@
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/segment.h"
+#include "sequencer/kept_snapshots.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 #include "store/directory_contents.h"
@@ -107,6 +108,8 @@ SnapshotMetadata NewestSnapshot(const std::string& data) {
 Status StartNewLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
+  std::error_code ignored;
+  fs::remove_all(KeptSnapshots::DirectoryIn(data), ignored);  // they belong to the lost log
   const std::int64_t begin = NewestSnapshot(data).position;
   LOCKSTEP_RETURN_IF_ERROR(
       WriteLossNote(data, {.cause = TimelineCause::kNewLog, .position = begin}));

@@ -39,8 +39,8 @@ class StandbyRole final : public ReplicaRole {
   }
 
   std::unique_ptr<Sequencer> MakeSequencer(const LogParts& log) override {
-    auto sequencer = std::make_unique<StandbySequencer>(config_.data_directory, log.leadership,
-                                                        log.snapshot_gate);
+    auto sequencer = std::make_unique<StandbySequencer>(
+        config_.data_directory, log.leadership, log.snapshot_gate, config_.event_keep_bytes);
     sequencer_ = sequencer.get();
     return sequencer;
   }

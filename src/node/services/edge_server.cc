@@ -154,7 +154,7 @@ void EdgeServer::AddClusterRoutes(std::vector<WebRoute>& routes) {
   for (const std::string& path : EdgeHandler::Roots()) {
     routes.push_back({.path = path, .http = &rest_by_loop, .on_each_loop = true});
   }
-  for (const char* path : {"/admin", "/cluster", "/node", "/sbe"}) {
+  for (const char* path : {"/admin", "/cluster", "/events", "/node", "/sbe"}) {
     routes.push_back({.path = path, .http = &only_on_nodes});
   }
   routes.push_back({.path = kDemoFundsPath, .http = &loops_.front()->demo_funds});

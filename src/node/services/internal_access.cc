@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "event_format/event_route.h"
 #include "gateway/admin/operator_request.h"
 #include "protocol/reference_data.h"
 #include "sequencer/members/node_status.h"
@@ -39,9 +40,8 @@ InternalAccess::InternalAccess(InternalAddresses addresses, const KeyStore& keys
 
 bool InternalAccess::IsOperator(const HttpRequest& request) const {
   const ReferenceData no_symbols;
-  return OperatorRequest(request, {}, 0, authorization_, no_symbols, kReadingRoles)
-      .identity()
-      .has_value();
+  const auto roles = request.path() == kEventStreamPath ? kPermissionEvents : kReadingRoles;
+  return OperatorRequest(request, {}, 0, authorization_, no_symbols, roles).identity().has_value();
 }
 
 bool InternalAccess::IsMember(const HttpRequest& request) const {

@@ -9,6 +9,8 @@
 #include <expected>
 #include <filesystem>
 #include <functional>
+#include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -32,6 +34,7 @@ constexpr std::int64_t kChunkFileBytes = std::int64_t{16} << 20;
 
 struct ChunkFile {
   std::string path;
+  std::int64_t start = 0;
   std::int64_t end = INT64_MAX;  // where the next file starts
 };
 
@@ -44,7 +47,7 @@ Result<std::vector<ChunkFile>> ListChunkFiles(const std::string& data_directory)
       if (!files.empty()) {
         files.back().end = start;
       }
-      files.push_back({.path = directory + "/" + name});
+      files.push_back({.path = directory + "/" + name, .start = start});
     }
   }
   return files;
@@ -63,6 +66,75 @@ Result<std::string> SyncAndRead(const std::string& path) {
   }
   return bytes;
 }
+
+class StandbyLogTail final : public LogSource {
+ public:
+  explicit StandbyLogTail(std::string data_directory) : directory_(std::move(data_directory)) {}
+
+  [[nodiscard]] Result<std::int64_t> Read(std::int64_t from, const LogMoment& until,
+                                          const Visitor& visit) const override {
+    for (;;) {
+      if (chunk_ && chunk_->header().to > from) {
+        if (const auto read = ChunkSource(*chunk_).Read(from, until, visit); !read) {
+          return read;
+        }
+        from = chunk_->header().to;
+      }
+      if (from >= until.position) {
+        return from;
+      }
+      LOCKSTEP_ASSIGN_OR_RETURN(chunk_, NextChunk(from));
+    }
+  }
+
+ private:
+  // Returns the next chunk of the open file, or else the first one of the file that has `position`.
+  [[nodiscard]] Result<LogChunk> NextChunk(std::int64_t position) const {
+    auto chunk = LogChunk::Parse(unread_);
+    if (!chunk) {
+      LOCKSTEP_RETURN_IF_ERROR(ReadMore(position));
+      chunk = LogChunk::Parse(unread_);
+    }
+    if (chunk && chunk->header().from > position) {
+      return Error(StatusCode::kCorruption, fmt::format("{}: a gap at {}", path_, position));
+    }
+    if (chunk) {
+      unread_.remove_prefix(chunk->bytes().size());
+      offset_ += static_cast<std::int64_t>(chunk->bytes().size());
+    }
+    return chunk;
+  }
+
+  [[nodiscard]] Status ReadMore(std::int64_t position) const {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto files, ListChunkFiles(directory_));
+    const auto found = std::ranges::find_if(files, [&](const ChunkFile& file) {
+      return file.start <= position && position < file.end;
+    });
+    if (found == files.end()) {
+      return {StatusCode::kNotFound, fmt::format("the log at {} is gone", position)};
+    }
+    if (std::exchange(path_, found->path) != found->path) {
+      offset_ = 0;
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path_, O_RDONLY));
+    LOCKSTEP_ASSIGN_OR_RETURN(const std::int64_t size, FileBytes(file.get(), path_));
+    unread_ = {};
+    buffer_.resize(static_cast<std::size_t>(std::max<std::int64_t>(size - offset_, 0)));
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const std::size_t got,
+        ReadAt(file.get(), path_, std::as_writable_bytes(std::span(buffer_)), offset_));
+    unread_ = std::string_view(buffer_).substr(0, got);
+    return Status::Ok();
+  }
+
+  const std::string directory_;
+  // Where the last read has stopped.
+  mutable std::optional<LogChunk> chunk_;
+  mutable std::string path_;
+  mutable std::int64_t offset_ = 0;  // of `unread_` in the file
+  mutable std::string buffer_;
+  mutable std::string_view unread_;
+};
 
 }  // namespace
 
@@ -107,6 +179,18 @@ Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
     }
   }
   return Status::Ok();
+}
+
+Result<std::int64_t> StandbyLogStart(const std::string& data_directory) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto files, ListChunkFiles(data_directory));
+  if (files.empty()) {
+    return Error(StatusCode::kUnavailable, "the standby has no log yet");
+  }
+  return files.front().start;
+}
+
+std::unique_ptr<LogSource> FollowStandbyLog(const std::string& data_directory) {
+  return std::make_unique<StandbyLogTail>(data_directory);
 }
 
 Status TrimStandbyLog(const std::string& data_directory, std::int64_t position) {

@@ -8,11 +8,13 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "backup/shipping/log_chunk.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
+#include "log_replay/log_source.h"
 
 namespace lockstep {
 
@@ -23,6 +25,10 @@ namespace lockstep {
 // overlap. Returns the first error of `visit`, or kCorruption if the log has a gap.
 [[nodiscard]] Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
                                     const std::function<Status(const LogChunk&)>& visit);
+// Where the log begins. kUnavailable: it is still empty.
+[[nodiscard]] Result<std::int64_t> StandbyLogStart(const std::string& data_directory);
+// Returns a source for reads in ascending order, while the log grows. It holds one file in memory.
+[[nodiscard]] std::unique_ptr<LogSource> FollowStandbyLog(const std::string& data_directory);
 // Removes the files that end before `position`.
 [[nodiscard]] Status TrimStandbyLog(const std::string& data_directory, std::int64_t position);
 

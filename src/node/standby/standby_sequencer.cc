@@ -19,6 +19,7 @@
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
 #include "sequencer/directory_lock.h"
+#include "sequencer/kept_snapshots.h"
 #include "sequencer/snapshot_gate.h"
 
 namespace lockstep {
@@ -37,7 +38,7 @@ constexpr std::size_t kMaxUnappliedChunks = 4;
 }  // namespace
 
 StandbySequencer::StandbySequencer(std::string data_directory, const Leadership& leadership,
-                                   DurabilityGate snapshot_gate)
+                                   DurabilityGate snapshot_gate, std::int64_t keep_bytes)
     : directory_(std::move(data_directory)),
       leadership_(leadership),
       snapshots_(data_part::kSnapshots.In(directory_),
@@ -47,7 +48,10 @@ StandbySequencer::StandbySequencer(std::string data_directory, const Leadership&
           snapshots_,
           {.log = [this](std::int64_t position) { return stored_.load() > position; },
            .other = std::move(snapshot_gate)},
-          [this](std::int64_t position) { return TrimStandbyLog(directory_, position); },
+          [this, keep_bytes](std::int64_t position) {
+            const std::int64_t kept = KeptSnapshots(directory_, keep_bytes).Update();
+            return TrimStandbyLog(directory_, std::min(position, kept));
+          },
           [](std::string_view text) { LogWarning("standby", "{}", text); }) {}
 
 Status StandbySequencer::Recover(StateMachine& state) {

@@ -34,9 +34,9 @@ namespace lockstep {
 
 class StandbySequencer final : public Sequencer {
  public:
-  // `leadership` must outlive the sequencer.
+  // `leadership` must outlive the sequencer. `keep_bytes`: see KeptSnapshots.
   StandbySequencer(std::string data_directory, const Leadership& leadership,
-                   DurabilityGate snapshot_gate);
+                   DurabilityGate snapshot_gate, std::int64_t keep_bytes);
 
   // Returns the errors of StandbyLogWriter::Append; the caller may try again.
   [[nodiscard]] Status Store(const LogChunk& chunk);

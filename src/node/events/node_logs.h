@@ -1,0 +1,19 @@
+// The logs from which a node serves events.
+#pragma once
+
+#include <vector>
+
+#include "event_stream/retained_log.h"
+#include "node/config/exchange_config.h"
+#include "sequencer/sequencer.h"
+#include "sequencer/state_machine_driver.h"
+
+namespace lockstep {
+
+// The node's own log, then the standby's log if the node was promoted.
+// `driver` and `sequencer` must outlive them.
+[[nodiscard]] std::vector<RetainedLog> RetainedLogsOf(const ExchangeConfig& config,
+                                                      const StateMachineDriver& driver,
+                                                      const Sequencer& sequencer);
+
+}  // namespace lockstep
