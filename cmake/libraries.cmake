@@ -66,15 +66,7 @@ function(lockstep_engine)
   lockstep_sources(engine sources)
   set(flags)
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
-    set(flags -O3)
-    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-      # These passes raise register pressure, and the engine would spill values to the stack.
-      list(APPEND flags -fno-tree-pre -fno-tree-slp-vectorize)
-      if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
-        # Otherwise GCC clears an order's attributes with `rep stos`, which is slow to start.
-        list(APPEND flags -mstore-max=256)
-      endif()
-    endif()
+    set(flags ${LOCKSTEP_ENGINE_FLAGS})
     # For tools/checks/purity_objects.py. Each file that its allowlist names gets its own object.
     add_library(lockstep_engine_files STATIC EXCLUDE_FROM_ALL ${sources})
     lockstep_link_library(lockstep_engine_files ${ARG_DEPENDS})

@@ -14,17 +14,6 @@ endif()
 target_include_directories(lockstep_options INTERFACE ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR}/include)
 target_include_directories(lockstep_options SYSTEM INTERFACE ${RAPIDJSON_DIRECTORY})
 
-# Writes a file only if its content has changed, to avoid needless rebuilds.
-function(lockstep_write path text)
-  set(before)
-  if(EXISTS ${path})
-    file(READ ${path} before)
-  endif()
-  if(NOT EXISTS ${path} OR NOT before STREQUAL text)
-    file(WRITE ${path} "${text}")
-  endif()
-endfunction()
-
 # Every supported machine has SSE4.2 (CRC32C); x86-64-v3 (2013 and later) adds BMI2 and AVX2.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   add_compile_options(-march=x86-64-v${LOCKSTEP_X86_LEVEL})

@@ -41,6 +41,11 @@ function(lockstep_programs)
   lockstep_unity(lockstep-tools)
   add_dependencies(programs lockstep-tools)
 
+  # Measures the library as its users link it.
+  add_executable(library_bench EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/bench/library/library_bench.cc ${CMAKE_SOURCE_DIR}/bench/standard_flow.cc)
+  target_include_directories(library_bench PRIVATE ${CMAKE_SOURCE_DIR}/bench)
+  target_link_libraries(library_bench PRIVATE Lockstep::engine lockstep_protocol lockstep_options PkgConfig::ZSTD)
+
   # The class archive speeds up node start-up. It is optional, so a failure must not stop the build.
   add_custom_command(
     OUTPUT ${CMAKE_BINARY_DIR}/lockstep-aeron.jsa

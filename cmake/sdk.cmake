@@ -1,4 +1,5 @@
-# The installable C++ SDK. `cmake --install build/release --component sdk --prefix DIR`
+# The installable C++ SDK, and the engine as a library, whose component is `engine`.
+# `cmake --install build/release --component sdk --prefix DIR`
 # installs the headers of include/lockstep, one static library and the CMake package Lockstep. The
 # library contains the folders of src/ that the SDK uses; it also needs OpenSSL and threads.
 include(CMakePackageConfigHelpers)
@@ -36,5 +37,11 @@ configure_package_config_file(${CMAKE_SOURCE_DIR}/cmake/LockstepConfig.cmake.in 
 write_basic_package_version_file(${CMAKE_BINARY_DIR}/LockstepConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(TARGETS lockstep_sdk EXPORT LockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT sdk)
 install(EXPORT LockstepTargets NAMESPACE Lockstep:: DESTINATION ${package_dir} COMPONENT sdk)
-install(DIRECTORY ${CMAKE_SOURCE_DIR}/include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT sdk FILES_MATCHING PATTERN "*.h")
-install(FILES ${CMAKE_BINARY_DIR}/LockstepConfig.cmake ${CMAKE_BINARY_DIR}/LockstepConfigVersion.cmake DESTINATION ${package_dir} COMPONENT sdk)
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT sdk FILES_MATCHING PATTERN "*.h"
+  PATTERN engine.h EXCLUDE)
+install(TARGETS lockstep_engine_shared EXPORT LockstepEngineTargets LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT engine EXCLUDE_FROM_ALL)
+install(EXPORT LockstepEngineTargets NAMESPACE Lockstep:: DESTINATION ${package_dir} COMPONENT engine EXCLUDE_FROM_ALL)
+install(FILES ${CMAKE_SOURCE_DIR}/include/lockstep/engine.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep COMPONENT engine EXCLUDE_FROM_ALL)
+foreach(component sdk engine)
+  install(FILES ${CMAKE_BINARY_DIR}/LockstepConfig.cmake ${CMAKE_BINARY_DIR}/LockstepConfigVersion.cmake DESTINATION ${package_dir} COMPONENT ${component})
+endforeach()

@@ -8,6 +8,8 @@ import re
 import sys
 
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+# Their users include a header of the implementing library themselves.
+OWN_HEADERS = ("lockstep/engine.h", "lockstep/events.h")
 
 
 def included_folders(sources: list[str]) -> set[str]:
@@ -17,7 +19,7 @@ def included_folders(sources: list[str]) -> set[str]:
             names = INCLUDE.findall(file.read())
         for name in names:
             # The SDK's public headers are implemented in src/client_sdk. Generated headers are in neither place.
-            for path in ("src/client_sdk/client_impl.h" if name.startswith("lockstep/") else f"src/{name}", name):
+            for path in ("src/client_sdk/client_impl.h" if name.startswith("lockstep/") and name not in OWN_HEADERS else f"src/{name}", name):
                 if path not in seen and os.path.isfile(path):
                     seen.add(path)
                     waiting.append(path)

@@ -14,6 +14,8 @@ LIBRARIES = {
     "pages": "net",
     "protocol": "",
     "engine": "protocol",
+    "engine_library": "protocol engine",
+    "event_format": "protocol",
     "scales": "protocol",
     "sequencer": "protocol",
     "sequencer/journal": "protocol sequencer",
@@ -32,7 +34,7 @@ LIBRARIES = {
     "store": "net protocol engine auth client etcd",
     "reconciliation": "net protocol client",
     "routing": "net protocol client",
-    "client_sdk": "net protocol client routing",
+    "client_sdk": "net protocol event_format client routing",
     "gateway": "protocol auth",
     "gateway/funding": "protocol auth routing gateway",
     "gateway/sbe": "net protocol auth audit market_data routing gateway gateway/funding",
@@ -58,6 +60,7 @@ LIBRARIES = {
     "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay reconciliation",
     "backup": "net protocol auth client",
     "log_replay": "protocol engine sequencer sequencer/journal sequencer/aeron history backup",
+    "event_stream": "protocol engine event_format sequencer sequencer/journal log_replay",
     "planning": "net/web protocol engine",
     "tables": "",
     "traffic": "protocol auth client tables",
@@ -66,10 +69,11 @@ LIBRARIES = {
     "demo": "protocol engine sequencer/journal client sequencer/members routing gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
-            "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
+            "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay event_format event_stream liabilities",
     "layout": "net net/web protocol scales auth routing backup node",
     "apps": "net net/web protocol engine scales sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup log_replay planning tables traffic feeder importer demo liabilities liabilities/cut reconciliation coordinator node layout",
+            "auth_service backup log_replay planning tables traffic feeder importer demo liabilities liabilities/cut reconciliation coordinator node layout "
+            "event_format",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.
@@ -95,11 +99,13 @@ LAYERS = {
     "traffic": ". replay",
     "backup": ". shipping store",
     "demo": ". custody|launch",
-    "node": "config|metrics cluster dev services recovery standby promotion offsite member roles . doctor",
+    "node": "config|metrics cluster dev services recovery standby promotion|events offsite member roles . doctor",
     "apps": "common . admin|inspect|top setup|store cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
 ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep_sbe_v2": "protocol/wire", "lockstep": "client"}
+# These public headers belong to other libraries.
+HEADERS = {"lockstep/engine.h": "engine_library", "lockstep/events.h": "event_format"}
 TEST_FILES = ("_test.cc", "_for_test.h")
 
 # The library and the layer of each folder.
@@ -127,7 +133,7 @@ def check(root: str) -> tuple[list[str], int]:
             findings.append(f"{path}:1: the folder src/{folder} is not in tools/checks/dependencies.py")
             continue
         for line, name, quoted in includes(without_comments(read(root, path))):
-            target = ALIASES.get(os.path.dirname(name), os.path.dirname(name))
+            target = HEADERS.get(name) or ALIASES.get(os.path.dirname(name), os.path.dirname(name))
             if target in FOLDERS or target.split("/")[0] in ("testing", "bench"):
                 if not may_include(folder, target, path.endswith(TEST_FILES)):
                     findings.append(f"{path}:{line}: src/{folder} must not include {name}")

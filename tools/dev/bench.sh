@@ -19,7 +19,7 @@ bench() {
   local lockstep=$PWD/build/release/lockstep flow=../shared/data/flow tape name
   setup build
   provide_programs zstd:zstd
-  compile release programs
+  compile release programs library_bench
   mkdir -p build/bench
   if [ -d "$flow" ]; then
     for tape in "$flow"/*.bin.zst; do
@@ -27,6 +27,8 @@ bench() {
       [ -f "build/bench/$name" ] || zstd -q -d "$tape" -o "build/bench/$name"
       say "engine, $name"
       taskset -c "$(($(nproc) - 1))" "$lockstep" bench engine --flow "build/bench/$name"  # the last core gets the fewest interrupts
+      say "engine as a library, $name"
+      taskset -c "$(($(nproc) - 1))" build/release/library_bench "build/bench/$name"
     done
     say "engine, alternating with peer engines"
     bench/peers/compare.py "$lockstep" build/bench/*.bin

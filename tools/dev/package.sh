@@ -4,7 +4,7 @@ source tools/dev/lib/compile.sh
 
 package_debian() {
   setup package
-  compile release programs lockstep_sdk
+  compile release programs lockstep_sdk lockstep_engine_shared
   say "packaging"
   deploy/package.sh build/release build/package
 }

@@ -72,6 +72,14 @@ soak_makers() {
   LOCKSTEP_MAKER_ROUNDS=$(((rounds + 19) / 20)) stage makers build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_market_makers.py
 }
 
+soak_events() {
+  compile release lockstep lockstep_class_archive sdk_order_flow
+  provide_test_python
+  LOCKSTEP_EVENT_ORDERS=$((rounds * 5000)) stage events build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_postgres_example.py
+}
+
+soak_library() { LOCKSTEP_FETCH_LIBRARY=1 counted_stage library ./dev test test_engine_library; }
+
 soak_upgrades() {
   compile release lockstep lockstep_class_archive
   provide_test_python
@@ -144,4 +152,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody markets decoders import fix makers upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"

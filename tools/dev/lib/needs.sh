@@ -107,6 +107,16 @@ provide_seaweedfs() {
     say "SeaweedFS could not be installed, so the S3 tests are skipped"
 }
 
+# The database of the PostgreSQL example. Debian's package would start a server of its own, so it is used only if it is installed already.
+provide_postgres() {
+  local tool home=$PWD/build/programs/postgresql
+  ! compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null && [ ! -x "$home/bin/initdb" ] && tool=$(conda_tool) || return 0
+  say "installing from conda-forge into build/programs: postgresql"
+  rm -rf "$home"
+  quietly postgresql "$tool" create --yes --prefix "$home" --override-channels --channel conda-forge postgresql ||
+    say "PostgreSQL could not be installed, so the test of its example is skipped"
+}
+
 download_jars() {
   say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
   # Java's optimising compiler only costs time in so short a run.
@@ -144,6 +154,7 @@ setup() {  # job…
   if [[ " $* " == *" test-all "* ]]; then
     provide_released_libraries
     provide_seaweedfs
+    provide_postgres
   fi
   has_jars || download_jars
 }

@@ -1,0 +1,26 @@
+# What another project gets from FetchContent or add_subdirectory: the target Lockstep::engine, and nothing else.
+# It needs a compiler and Python, and Java and Maven for sbe-tool.
+
+if(NOT DEFINED SBE_TOOL_JARS)
+  file(STRINGS ${PROJECT_SOURCE_DIR}/tools/dev/jars.sha256 jars REGEX "sbe-tool|agrona")
+  foreach(line IN LISTS jars)
+    string(REGEX MATCH "^([0-9a-f]+) +(.+)$" line "${line}")
+    set(wanted ${CMAKE_MATCH_1})
+    set(jar ${PROJECT_SOURCE_DIR}/${CMAKE_MATCH_2})
+    if(NOT EXISTS ${jar})
+      find_program(LOCKSTEP_MAVEN mvn REQUIRED)
+      message(STATUS "Downloading sbe-tool from Maven Central")
+      execute_process(COMMAND ${LOCKSTEP_MAVEN} -B -q -f ${PROJECT_SOURCE_DIR}/tools/dev/pom.xml dependency:copy COMMAND_ERROR_IS_FATAL ANY)
+    endif()
+    file(SHA256 ${jar} found)
+    if(NOT found STREQUAL wanted)
+      message(FATAL_ERROR "${jar} does not match its SHA-256 checksum")
+    endif()
+  endforeach()
+endif()
+
+set(LOCKSTEP_UNITY ON)
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+foreach(part write unity codecs engine_library)
+  include(${PROJECT_SOURCE_DIR}/cmake/${part}.cmake)
+endforeach()

@@ -1,0 +1,10 @@
+# Writes a file only if its content has changed, to avoid needless rebuilds.
+function(lockstep_write path text)
+  set(before)
+  if(EXISTS ${path})
+    file(READ ${path} before)
+  endif()
+  if(NOT EXISTS ${path} OR NOT before STREQUAL text)
+    file(WRITE ${path} "${text}")
+  endif()
+endfunction()

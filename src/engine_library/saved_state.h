@@ -1,0 +1,18 @@
+// What Engine::Save returns: the engine's part of a snapshot (docs/formats/snapshot.md), followed by
+// the state's digest as uint64 and the CRC32C of all bytes before it as uint32, both little-endian.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "base/state_machine.h"
+#include "base/status.h"
+
+namespace lockstep {
+
+[[nodiscard]] std::vector<std::byte> SaveState(const StateMachine& state);
+// After an error the state is undefined. kCorruption. kUnimplemented: a newer version has saved it.
+[[nodiscard]] Status LoadSavedState(std::span<const std::byte> bytes, StateMachine& state);
+
+}  // namespace lockstep
