@@ -99,6 +99,7 @@ nav:
           - docs/custody.md
           - docs/import.md
           - docs/ledger.md
+          - docs/events.md
           - docs/inspect.md
           - docs/liabilities.md
       - Back up and recover:
@@ -148,6 +149,7 @@ nav:
       - CONTRIBUTING.md
       - docs/building.md
       - docs/simulation.md
+      - docs/library.md
       - docs/third-party.md
       - Design decisions:
           - Overview: docs/adr/README.md
@@ -168,6 +170,7 @@ nav:
           - docs/adr/0015-every-loss-begins-a-timeline.md
           - docs/adr/0016-identity-and-the-map-live-in-the-log.md
           - docs/adr/0017-each-member-takes-its-own-snapshots.md
+          - docs/adr/0018-events-are-replayed.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md
