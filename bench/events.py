@@ -65,6 +65,7 @@ def measure_catch_up(bench: Bench, seconds: float) -> None:
         orders = 2 * int(subprocess.check_output(["grep", "-c", '"type":"trade"'], stdin=reader.stdout))
     print(f"a flood of {orders:,} orders at {flood_rate:,.0f} a second; each of them trades")
     for form in ("sbe", "json"):
+        time.sleep(5)  # an idle replay gives way after this time
         begun, memory = time.monotonic(), []
         with subprocess.Popen([*bench.read_command, "--cursor", start, "--format", form], stdout=subprocess.DEVNULL) as reader:
             while reader.poll() is None:

@@ -43,7 +43,7 @@ function(lockstep_programs)
 
   # Measures the library as its users link it.
   add_executable(library_bench EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/bench/library/library_bench.cc ${CMAKE_SOURCE_DIR}/bench/standard_flow.cc)
-  target_include_directories(library_bench PRIVATE ${CMAKE_SOURCE_DIR}/bench)
+  target_compile_options(library_bench PRIVATE -iquote ${CMAKE_SOURCE_DIR})
   target_link_libraries(library_bench PRIVATE Lockstep::engine lockstep_protocol lockstep_options PkgConfig::ZSTD)
 
   # The class archive speeds up node start-up. It is optional, so a failure must not stop the build.

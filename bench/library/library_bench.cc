@@ -11,8 +11,8 @@
 
 #include "base/assert.h"
 #include "base/strings.h"
+#include "bench/standard_flow.h"
 #include "lockstep/engine.h"
-#include "standard_flow.h"
 
 namespace {
 
