@@ -39,13 +39,13 @@ TABLES = {
         FROM json_to_recordset(%(rows)s) AS e(symbol text, "tradeId" bigint, "timeNs" bigint, price numeric, quantity numeric, "quoteQuantity" numeric,
              buyer bigint, "buyerCustomer" bigint, "buyOrderId" bigint, "buyerFee" numeric, "buyerFeeAsset" text, seller bigint,
              "sellerCustomer" bigint, "sellOrderId" bigint, "sellerFee" numeric, "sellerFeeAsset" text, position bigint)"""),
-    "balance": (("account", "wallet", "assetId"), """
+    "balance": (("account", "wallet", "assetNumber"), """
         INSERT INTO balances
-        SELECT %(cluster)s, * FROM json_to_recordset(%(rows)s) AS e(account bigint, wallet text, "assetId" bigint, asset text, free numeric, locked numeric)
+        SELECT %(cluster)s, * FROM json_to_recordset(%(rows)s) AS e(account bigint, wallet text, "assetNumber" bigint, asset text, free numeric, locked numeric)
         ON CONFLICT (cluster, account, wallet, asset_id) DO UPDATE SET (asset, free, locked) = (excluded.asset, excluded.free, excluded.locked)"""),
-    "asset": (("assetId",), """
-        UPDATE balances SET asset = e.asset FROM json_to_recordset(%(rows)s) AS e("assetId" bigint, asset text)
-        WHERE cluster = %(cluster)s AND asset_id = e."assetId" AND balances.asset <> e.asset"""),
+    "asset": (("assetNumber",), """
+        UPDATE balances SET asset = e.asset FROM json_to_recordset(%(rows)s) AS e("assetNumber" bigint, asset text)
+        WHERE cluster = %(cluster)s AND asset_id = e."assetNumber" AND balances.asset <> e.asset"""),
 }
 # A state lists every balance and open order again.
 FORGET_STATE = ("DELETE FROM balances WHERE cluster = %(cluster)s",

@@ -47,7 +47,7 @@ struct EventLayout<sdk::events::Asset> {
   static constexpr std::uint16_t kId = 3;
   static constexpr std::string_view kName = "asset";
   static constexpr std::tuple kFields{
-      EventField{"assetId", &Body::asset_id},
+      EventField{"assetNumber", &Body::asset_id},
       EventField{"decimals", &Body::decimals},
       EventField{"asset", &Body::asset},
   };
@@ -141,7 +141,7 @@ struct EventLayout<sdk::events::Balance> {
   static constexpr std::uint16_t kId = 8;
   static constexpr std::string_view kName = "balance";
   static constexpr std::tuple kFields{
-      EventField{"account", &Body::account}, EventField{"assetId", &Body::asset_id},
+      EventField{"account", &Body::account}, EventField{"assetNumber", &Body::asset_id},
       EventField{"free", &Body::free},       EventField{"locked", &Body::locked},
       EventField{"wallet", &Body::wallet},   EventField{"asset", &Body::asset},
   };
