@@ -233,7 +233,7 @@ def check_a_fix_session_needs_a_reset(client, address):
     wait_until(lambda: listens(address), TIMEOUT_S)
     client.connect(address)
     client.send_logon()
-    assert client.until_closed() == []
+    assert ["needs a reset" in logout.check("5")[58] for logout in client.until_closed()] == [True]
     client.connect()
     client.next_out = 1
     assert client.logon().number == 1

@@ -21,6 +21,10 @@ std::string_view CompletedRequest(const fix::Message& message) {
   if (message.Flag(tag::kLastRptRequested)) {
     return message.Text(tag::kMassStatusReqId);
   }
+  // The cluster cannot tell the state of an order whose symbol has left.
+  if (message.type() == MsgType::kBusinessMessageReject) {
+    return message.Text(tag::kBusinessRejectRefId);
+  }
   const char type = message.Char(tag::kExecType);
   const bool is_response = message.type() != MsgType::kExecutionReport ||
                            message.Has(tag::kOrigClOrdId) || type == values::state::kNew ||
