@@ -1,11 +1,13 @@
 // Places orders on BTCUSDT and ETHUSDT as fast as they are accepted, for test_postgres_example.py.
-// About half of them trade. Prints the count after each thousand responses.
+// About half of them trade. Prints the count after each hundred responses.
+// Each number on the standard input allows that many orders in all, and its end allows the rest.
 //
 //  sdk_order_flow http://COORDINATOR|BINARY_ADDRESS API_KEY API_SECRET ORDERS
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
+#include <iostream>
 #include <latch>
 #include <random>
 #include <semaphore>
@@ -39,7 +41,10 @@ int main(int count, char** arguments) {
     return 1;
   }
   std::mt19937 random(static_cast<unsigned>(orders));
-  for (long number = 1; number <= orders; ++number) {
+  for (long number = 1, allowed = 0; number <= orders; ++number) {
+    if (number > allowed && !(std::cin >> allowed)) {
+      allowed = orders;
+    }
     sdk::NewOrder order;
     order.symbol = number % 2 == 0 ? "BTCUSDT" : "ETHUSDT";
     order.side = random() % 2 == 0 ? sdk::Side::kBuy : sdk::Side::kSell;
@@ -54,7 +59,7 @@ int main(int count, char** arguments) {
       if (!response.ok()) {
         std::printf("failed %s\n", response.reason.c_str());
       }
-      if (number % 1'000 == 0) {
+      if (number % 100 == 0) {
         std::printf("%ld\n", number);
         std::fflush(stdout);
       }

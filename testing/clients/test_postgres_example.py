@@ -7,6 +7,7 @@ import re
 import shutil
 import subprocess
 import threading
+import time
 from decimal import Decimal
 
 import pytest
@@ -33,10 +34,13 @@ class OrderFlow:
     def __init__(self, clusters, account):
         keys = clusters.keys[account]
         self.process = subprocess.Popen([pathlib.Path(LOCKSTEP).with_name("sdk_order_flow"), f"http://{clusters.coordinator}", keys["apiKey"], keys["apiSecret"],
-                                         str(ORDERS // 2)], stdout=subprocess.PIPE, text=True)
+                                         str(ORDERS // 2)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.responses, self.failures = 0, collections.Counter()
         self.reader = threading.Thread(target=self._read, daemon=True)
         self.reader.start()
+
+    def allow(self, orders):
+        print(orders, file=self.process.stdin, flush=True)
 
     def _read(self):
         for line in map(str.strip, self.process.stdout):
@@ -83,8 +87,9 @@ def test_each_trade_arrives_once_while_everything_is_killed_and_a_symbol_migrate
         database.kill()
         database.start()
 
-    faults = [lambda: follow("A"), kill_database, lambda: kill_leader("A"), lambda: clusters.admin("symbol", "move", "BTCUSDT", "--to", "B"),
-              lambda: follow("B"), lambda: kill_leader("B"), kill_database]
+    # By the percentage of the orders that may be sent until the fault has ended. A migration copies the symbol's history, so it comes early.
+    faults = {4: lambda: follow("A"), 8: kill_database, 12: lambda: kill_leader("A"), 16: lambda: clusters.admin("symbol", "move", "BTCUSDT", "--to", "B"),
+              40: lambda: follow("B"), 65: lambda: kill_leader("B"), 90: kill_database, 100: lambda: None}
     try:
         for number, (name, asset) in enumerate([("A", "BTC"), ("A", "USDT"), ("B", "ETH"), ("B", "USDT")]):
             for account in ACCOUNTS.values():
@@ -92,9 +97,11 @@ def test_each_trade_arrives_once_while_everything_is_killed_and_a_symbol_migrate
         follow("A")
         follow("B")
         flows += [OrderFlow(clusters, account) for account in ACCOUNTS]
-        for step, fault in enumerate(faults, 1):
-            wait_until(lambda: sum(flow.responses for flow in flows) >= ORDERS * step // 10, PATIENCE_S)
-            print(f"fault {step} after {sum(flow.responses for flow in flows)} orders")
+        for percent, fault in faults.items():
+            for flow in flows:
+                flow.allow(ORDERS * percent // 200)
+            wait_until(lambda: sum(flow.responses for flow in flows) >= ORDERS * (percent - 3) // 100, PATIENCE_S)
+            print(f"{time.strftime('%X')}: a fault after {sum(flow.responses for flow in flows)} orders")
             fault()
         assert [flow.process.wait(PATIENCE_S) for flow in flows] == [0, 0]
         failures = collections.Counter()
@@ -170,7 +177,7 @@ def test_lost_trades_are_set_aside_and_a_gap_needs_consent(database, tmp_path):
         settings.write_text(f"{NO_RATE_LIMITS}orders_per_10_seconds = 0\n[journal]\nsegment_mib = 1\n[snapshot]\ninterval_seconds = 1\n")
         restart(exchange)
         subprocess.run([pathlib.Path(LOCKSTEP).with_name("sdk_order_flow"), exchange.binary_address, maker["apiKey"], maker["apiSecret"], "20000"],
-                       check=True, capture_output=True)
+                       stdin=subprocess.DEVNULL, check=True, capture_output=True)
         cursor = database.rows("SELECT cursor FROM cursors")
         wait_until(lambda: Rest(exchange.address, exchange.keys["maker"]).signed("POST", "/api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT",
                    timeInForce="IOC", quantity="0.1", price="900") and not (exchange.data / "journal" / f"{0:020}.log").exists())
