@@ -20,7 +20,8 @@ add_library(lockstep_engine_shared SHARED EXCLUDE_FROM_ALL ${sources})
 add_library(Lockstep::engine ALIAS lockstep_engine_shared)
 add_dependencies(lockstep_engine_shared lockstep_log_codecs_generated)
 set_target_properties(lockstep_engine_shared PROPERTIES OUTPUT_NAME lockstep-engine EXPORT_NAME engine SOVERSION 0
-  CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
+  CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON
+  EXPORT_COMPILE_COMMANDS OFF)  # the linter reads these files with the flags of the server
 target_compile_features(lockstep_engine_shared INTERFACE cxx_std_20)
 target_compile_definitions(lockstep_engine_shared PRIVATE LOCKSTEP_ENGINE_LIBRARY SBE_NO_BOUNDS_CHECK NDEBUG)
 target_include_directories(lockstep_engine_shared PRIVATE ${PROJECT_SOURCE_DIR}/src

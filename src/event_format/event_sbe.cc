@@ -1,6 +1,5 @@
 #include "event_format/event_sbe.h"
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>

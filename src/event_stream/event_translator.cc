@@ -371,9 +371,9 @@ void EventTranslator::WriteBalance(const BalanceKey& key, bool omits_zero) {
 }
 
 const AssetInfo& EventTranslator::AssetOf(std::uint32_t id) const {
-  static const AssetInfo kUnknown;
+  static const AssetInfo unknown;
   const AssetInfo* const asset = reference_.FindAsset(AssetId(id));
-  return asset != nullptr ? *asset : kUnknown;
+  return asset != nullptr ? *asset : unknown;
 }
 
 }  // namespace lockstep

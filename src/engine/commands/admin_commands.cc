@@ -6,7 +6,6 @@
 #include <type_traits>
 
 #include "base/limits.h"
-#include "base/power_of_ten.h"
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"

@@ -26,7 +26,6 @@
 #include "log_replay/lost_tail.h"
 #include "node/recovery/history_repair.h"
 #include "node/recovery/rollback.h"
-#include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/segment.h"
 #include "sequencer/kept_snapshots.h"
