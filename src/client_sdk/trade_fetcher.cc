@@ -3,7 +3,6 @@
 #include <rapidjson/document.h>
 
 #include <chrono>
-#include <expected>
 #include <tuple>
 #include <utility>
 
