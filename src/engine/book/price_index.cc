@@ -1,10 +1,5 @@
 #include "engine/book/price_index.h"
 
-#include <emmintrin.h>
-
-#include <bit>
-#include <cstring>
-
 #ifdef __SSE2__
 #include <emmintrin.h>
 #endif
