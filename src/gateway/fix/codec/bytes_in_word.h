@@ -25,4 +25,12 @@ constexpr std::uint64_t SohBits(std::uint64_t word) {
   return (word - kEachByte) & ~word & (kEachByte * 0x80);
 }
 
+// Bit i is set if byte i is a SOH.
+constexpr std::uint64_t SohMask(std::uint64_t word) {
+  constexpr std::uint64_t kLowBits = kEachByte * 0x7f;
+  word ^= kEachByte * kSoh;
+  const std::uint64_t high_bits = ~(((word & kLowBits) + kLowBits) | word | kLowBits);
+  return high_bits * 0x0002'0408'1020'4081 >> 56;
+}
+
 }  // namespace lockstep::fix

@@ -140,6 +140,22 @@ TEST(FixMessage, DataMayContainTheSeparator) {
   EXPECT_EQ(message.Text(tag::kUsername), "c");
 }
 
+TEST(FixMessage, AFieldMayStartAndEndAnywhereInABlock) {
+  Message message;
+  for (std::size_t offset = 1; offset <= 70; ++offset) {
+    for (std::size_t size = 1; size <= 140; ++size) {
+      const std::string text(offset, '\x81');
+      const std::string bytes =
+          Wire(fmt::format("35=A|58={}|95={}|96={}|553=c|", text, size, std::string(size, '|')));
+      ASSERT_TRUE(message.Parse(bytes)) << offset << " " << size;
+      ASSERT_EQ(message.fields().size(), 8U);
+      ASSERT_EQ(message.Text(tag::kText), text);
+      ASSERT_EQ(message.Text(tag::kRawData), std::string(size, kSoh));
+      ASSERT_EQ(message.Text(tag::kUsername), "c");
+    }
+  }
+}
+
 TEST(FixMessage, ReadsNestedGroups) {
   const std::string bytes =
       Wire(Head("E") +

@@ -1,5 +1,9 @@
 #include "gateway/fix/codec/message.h"
 
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
+
 #include <algorithm>
 #include <bit>
 #include <cstddef>
@@ -19,6 +23,7 @@ namespace lockstep::fix {
 namespace {
 
 constexpr std::size_t kMaxTagDigits = 9;
+constexpr std::size_t kBlockBytes = 64;
 constexpr std::uint8_t kLatestStart = std::numeric_limits<std::uint8_t>::max();
 
 // Reads a tag and moves `at` past its "=". Returns false if there is none.
@@ -40,12 +45,27 @@ bool ReadTag(const char* text, std::size_t& at, Tag& number) {
   return is_tag;
 }
 
-std::size_t FindSoh(const char* text, std::size_t at) {
-  for (;; at += sizeof(std::uint64_t)) {
-    if (const std::uint64_t bits = SohBits(LoadWord(text + at)); bits != 0) {
-      return at + static_cast<std::size_t>(std::countr_zero(bits)) / 8;
+// Bit i is set if the byte at `block` + i is a SOH. May miss the last seven bytes of the text.
+// Inlined, it would take the registers of the loop over the fields.
+[[gnu::noinline]] std::uint64_t SohsOfBlock(std::string_view text, std::size_t block) {
+  std::uint64_t sohs = 0;
+#ifdef __SSE2__
+  if (text.size() >= kBlockBytes) {
+    const std::size_t start = std::min(block, text.size() - kBlockBytes);
+#pragma GCC unroll 4
+    for (std::size_t i = 0; i < kBlockBytes; i += sizeof(__m128i)) {
+      const __m128i bytes = _mm_loadu_si128(reinterpret_cast<const __m128i*>(&text[start + i]));
+      const int found = _mm_movemask_epi8(_mm_cmpeq_epi8(bytes, _mm_set1_epi8(kSoh)));
+      sohs |= static_cast<std::uint64_t>(found) << i;
     }
+    return sohs >> (block - start);
   }
+#endif
+  const std::size_t size = std::min(kBlockBytes, text.size() - block);
+  for (std::size_t i = 0; i + sizeof(sohs) <= size; i += sizeof(sohs)) {
+    sohs |= SohMask(LoadWord(&text[block + i])) << i;
+  }
+  return sohs;
 }
 
 // A data field may contain a SOH.
@@ -67,6 +87,35 @@ bool HoldsData(Tag number) {
   const bool has_length =
       previous.tag == LengthTagOf(number) && length < text.size() - at && text[at + length] == kSoh;
   return has_length ? at + length : first_soh;
+}
+
+Field FieldBetween(Tag number, std::size_t begin, std::size_t end) {
+  return {number, static_cast<std::uint16_t>(begin), static_cast<std::uint16_t>(end - begin)};
+}
+
+// Stores the fields before the trailer, and returns their number; 0 if they are garbled or too many.
+// The SOHs are found a block at a time, so that no field must wait for the scan of the previous one.
+std::size_t SplitFields(std::string_view bytes, std::span<Field> fields) {
+  const std::size_t trailer = bytes.size() - kTrailerBytes;
+  auto next = fields.begin();
+  for (std::size_t at = 0, block = 0; at < trailer; block = std::max(at, block + kBlockBytes)) {
+    for (std::uint64_t sohs = SohsOfBlock(bytes, block); sohs != 0 && at < trailer;
+         sohs &= sohs - 1) {
+      std::size_t end = block + static_cast<std::size_t>(std::countr_zero(sohs));
+      Tag number = 0;
+      if (next == fields.end() || !ReadTag(bytes.data(), at, number)) {
+        return 0;
+      }
+      if (HoldsData(number) && next != fields.begin()) [[unlikely]] {
+        end = EndOfData(bytes.substr(0, trailer), next[-1], number, at, end);
+        // The lowest bit then stands for the SOH that ends the data.
+        sohs = end - block < kBlockBytes ? sohs >> (end - block) << (end - block) : 0;
+      }
+      *next++ = FieldBetween(number, at, end);
+      at = end + 1;
+    }
+  }
+  return static_cast<std::size_t>(next - fields.begin());
 }
 
 // The number of fields before the first field's tag comes again.
@@ -114,33 +163,18 @@ bool Message::Parse(std::string_view bytes) {
       !bytes.substr(trailer - 1).starts_with(kTrailerStart)) {
     return false;
   }
-  const char* const text = text_ = bytes.data();
-  bucket_starts_.fill(kLatestStart);
-  std::size_t count = 0;
-  const auto add = [&](Tag number, std::size_t begin, std::size_t end) {
-    if (std::uint8_t& start = bucket_starts_[number % kBuckets]; count < start) {
-      start = static_cast<std::uint8_t>(count);
-    }
-    storage_[count++] = {number, static_cast<std::uint16_t>(begin),
-                         static_cast<std::uint16_t>(end - begin)};
-  };
-  for (std::size_t at = 0; at < trailer;) {
-    Tag number = 0;
-    if (count == kMaxFields - 1 || !ReadTag(text, at, number)) {
-      return false;
-    }
-    std::size_t end = FindSoh(text, at);
-    if (HoldsData(number) && count > 0) [[unlikely]] {
-      end = EndOfData({text, trailer}, storage_[count - 1], number, at, end);
-    }
-    add(number, at, end);
-    at = end + 1;
-  }
+  text_ = bytes.data();
+  std::size_t count = SplitFields(bytes, std::span(storage_).first(kMaxFields - 1));
   if (count < 3 || storage_[0].tag != tag::kBeginString || storage_[1].tag != tag::kBodyLength ||
       storage_[2].tag != tag::kMsgType) {
     return false;
   }
-  add(tag::kCheckSum, trailer - 1 + kTrailerStart.size(), bytes.size() - 1);
+  storage_[count++] =
+      FieldBetween(tag::kCheckSum, trailer - 1 + kTrailerStart.size(), bytes.size() - 1);
+  bucket_starts_.fill(kLatestStart);
+  for (std::size_t i = std::min<std::size_t>(count, kLatestStart); i-- != 0;) {
+    bucket_starts_[storage_[i].tag % kBuckets] = static_cast<std::uint8_t>(i);
+  }
   fields_ = {storage_.data(), count};
   starts_ = bucket_starts_.data();
   type_ = MsgType{PackMsgType(ValueOf(storage_[2]))};
