@@ -2958,6 +2958,7 @@ components:
       required: [terms, limits, marketMakers]
       properties:
         revision: {type: integer, format: int64, description: Only on the first page}
+        lastAction: {type: integer, format: int64, description: The mark of the last queued action that the cluster has executed; only on the first page}
         terms: {type: string, description: 'Separated by semicolons; each is kind,subject,changedNs,amount,makerFeePpm,takerFeePpm,asset'}
         limits:
           type: array

@@ -193,7 +193,8 @@
       <validValue name="TIER">4</validValue>
       <validValue name="OTHER_VOLUME">5</validValue>
       <validValue name="VOLUME">6</validValue>
-      <validValue name="REVISION">7</validValue>
+      <validValue name="STATUS">7</validValue>
+      <validValue name="REVISION">8</validValue>
     </enum>
     <enum name="CancelReplaceMode" encodingType="uint8">
       <validValue name="STOP_ON_FAILURE">0</validValue>
@@ -508,7 +509,7 @@
       <validValue name="CLOSED" description="The connection has ended">9</validValue>
       <validValue name="REFUSED" description="The step changed nothing. The stream and all numbers are 0">10</validValue>
       <validValue name="FORGOTTEN" description="The stream has ended, by a reset, by expiry, or to make room">11</validValue>
-      <validValue name="COPY" description="Since rules 9. Numbered. A sub-account's ExecutionReport in a firm's drop copy (src/protocol/report_copy.h)">12</validValue>
+      <validValue name="COPY" description="Since rules 9. Numbered. A sub-account's ExecutionReport in a firm's drop copy (src/protocol/drop_copy/report_copy.h)">12</validValue>
     </enum>
     <enum name="TimelineStepKind" encodingType="uint8" description="What a TimelineStep does: see Timelines in docs/matching.md">
       <validValue name="NONE">0</validValue>
@@ -775,7 +776,7 @@
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="subject" id="3" type="uint64" description="An account, or the number of a tier"/>
     <field name="changedNs" id="4" type="int64" description="When an operator set the term. 1: before rules 9"/>
-    <field name="amount" id="5" type="int64" description="A volume or a trade group; for fees, 1 if the account has them"/>
+    <field name="amount" id="5" type="int64" description="A volume, a trade group or an AccountStatus; for fees, 1 if the account has them; for the revision, the mark of the last queued action"/>
     <field name="makerFeePpm" id="6" type="int32"/>
     <field name="takerFeePpm" id="7" type="int32"/>
     <field name="asset" id="8" type="uint32" description="Of a volume"/>

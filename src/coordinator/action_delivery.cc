@@ -164,7 +164,7 @@ void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, bool logs_
   }
   RestParameters step;
   step.Add("step", "ACTION").Add("number", mark).Add("timeline", due.expected.timeline);
-  ExecuteQueued(calls, due, [&calls, step, done](const ClusterOutcome& outcome) {
+  const OnDelivery log_mark = [&calls, step, done](const ClusterOutcome& outcome) {
     if (outcome.state == DeliveryState::kPending) {
       return done(outcome);
     }
@@ -175,7 +175,9 @@ void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, bool logs_
                    ? outcome
                    : ClusterOutcome{.cluster = marked.cluster, .response = marked.response});
         });
-  });
+  };
+  due.needs_only_mark ? log_mark({.cluster = due.cluster, .state = DeliveryState::kDone})
+                      : ExecuteQueued(calls, due, log_mark);
 }
 
 }  // namespace lockstep

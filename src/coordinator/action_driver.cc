@@ -42,11 +42,16 @@ bool IsUnsafeToRepeat(const QueuedAction& action) {
          action.endpoint->id == AdminEndpointId::kClosePositions;
 }
 
-QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
+QueuedAction StatusAction(std::uint64_t account, bool is_frozen, std::int64_t time_ms) {
   return {.time_ms = time_ms,
           .endpoint = FindAdminEndpoint(HttpMethod::kPut, "/admin/v1/account/status").endpoint,
-          .parameters = {{"accountId", std::to_string(account)}, {"status", "DISABLED"}},
+          .parameters = {{"accountId", std::to_string(account)},
+                         {"status", is_frozen ? "DISABLED" : "ACTIVE"}},
           .nonce = NewNonce()};
+}
+
+QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
+  return StatusAction(account, /*is_frozen=*/true, time_ms);
 }
 
 // An operator unfreezes a customer's accounts one by one, which must not be undone halfway. So only
@@ -257,6 +262,32 @@ void ActionDriver::SpreadFreezes(std::vector<FrozenCustomer> customers, std::uin
       [this, done](const Result<bool>& is_stored) {
         Poll();
         done(is_stored.value_or(false));
+      });
+}
+
+void ActionDriver::SpreadDecisions(
+    const std::string& cluster, std::uint64_t mark, std::vector<AccountDecision> decisions,
+    const std::function<void(const std::vector<AccountDecision>&)>& done) {
+  using Decisions = std::vector<AccountDecision>;
+  WithQueue<Decisions>(
+      [this, cluster, mark, decisions = std::move(decisions), now_ms = clock_.WallNs() / kNsPerMs] {
+        Decisions settled;
+        for (const AccountDecision& decision : decisions) {
+          QueuedAction action = StatusAction(decision.account, decision.is_frozen, now_ms);
+          action.origin = {.cluster = cluster, .changed_ns = decision.changed_ns};
+          const Result<bool> is_settled = queue_.AdoptStatus(action, mark);
+          if (!is_settled) {
+            break;
+          }
+          if (*is_settled) {
+            settled.push_back(decision);
+          }
+        }
+        return settled;
+      },
+      [this, done](const Result<Decisions>& settled) {
+        Poll();
+        done(settled.value_or(Decisions()));
       });
 }
 

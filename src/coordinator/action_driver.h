@@ -40,6 +40,13 @@ struct FrozenCustomer {
   std::vector<std::uint64_t> other_accounts;
 };
 
+// An account's status as an operator has last set it on one cluster.
+struct AccountDecision {
+  std::uint64_t account = 0;
+  std::int64_t changed_ns = 0;
+  bool is_frozen = false;
+};
+
 class ActionDriver {
  public:
   using OnAction = std::function<void(const Result<QueuedAction>&)>;
@@ -58,6 +65,11 @@ class ActionDriver {
   // decided since. Calls `done` with whether the store has taken them all.
   void SpreadFreezes(std::vector<FrozenCustomer> customers, std::uint64_t mark,
                      const std::function<void(bool)>& done);
+  // Queues those decisions of a cluster at `mark` that an operator has sent to its node. Calls `done`
+  // with the decisions that need no further call.
+  void SpreadDecisions(const std::string& cluster, std::uint64_t mark,
+                       std::vector<AccountDecision> decisions,
+                       const std::function<void(const std::vector<AccountDecision>&)>& done);
 
   // By cluster: the mark of an action that it has executed, usually its last.
   [[nodiscard]] const std::map<std::string, std::uint64_t>& marks() const { return marks_; }

@@ -6,12 +6,14 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "base/strings.h"
+#include "base/time_units.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/timeline/continuity_guards.h"
@@ -77,6 +79,19 @@ Result<StoredRecord> ReadOrEmpty(RecordStore& store, const std::string& name) {
 Result<QueuedAction> ReadAction(RecordStore& store, std::uint64_t number) {
   const auto record = ReadOrEmpty(store, ActionRecordName(number));
   return record ? ParseQueuedAction(RecordText(*record)) : std::unexpected(record.error());
+}
+
+// The last action that set the status of the same account as `action`.
+Result<std::optional<QueuedAction>> ReadLatestStatus(RecordStore& store,
+                                                     const QueuedAction& action) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store, StatusRecordName(action)));
+  const std::string_view text = RecordText(record);
+  if (text.empty()) {
+    return std::nullopt;
+  }
+  std::uint64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return ReadAction(store, number);
 }
 
 Result<QueueHead> ReadHead(RecordStore& store) {
@@ -269,6 +284,9 @@ Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) 
                                                             : std::unexpected(action.error()));
         if (awaits) {
           due.back().action = *action;
+          due.back().needs_only_mark = action->origin.cluster == cluster &&
+                                       action->origin.timeline == place.progress.timeline &&
+                                       action->number > place.joined;
           break;
         }
       }
@@ -358,15 +376,8 @@ Result<bool> ActionQueue::Knows(std::uint64_t mark) {
 }
 
 Result<bool> ActionQueue::LacksFreeze(const QueuedAction& freeze, std::uint64_t mark) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store_, StatusRecordName(freeze)));
-  const std::string_view text = RecordText(record);
-  if (text.empty()) {
-    return true;
-  }
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadAction(store_, number));
-  return !latest.IsFreeze() && std::cmp_less_equal(latest.time_ms, mark);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadLatestStatus(store_, freeze));
+  return !latest || (!latest->IsFreeze() && std::cmp_less_equal(latest->time_ms, mark));
 }
 
 Status ActionQueue::RecoverFreeze(QueuedAction freeze, std::uint64_t mark) {
@@ -375,6 +386,33 @@ Status ActionQueue::RecoverFreeze(QueuedAction freeze, std::uint64_t mark) {
     LOCKSTEP_ASSIGN_OR_RETURN(const bool is_lacking, LacksFreeze(freeze, mark));
     return is_lacking ? AddAction(store_, head, writes, freeze) : Status::Ok();
   });
+}
+
+Result<bool> ActionQueue::AdoptStatus(QueuedAction action, std::uint64_t mark) {
+  bool is_settled = false;
+  const Status status = ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadLatestStatus(store_, action));
+    is_settled = (latest && latest->IsFreeze()) == action.IsFreeze();
+    const auto entry = head.places.find(action.origin.cluster);
+    // With another mark, the cluster has moved on since, or either side has lost actions.
+    if (is_settled || entry == head.places.end() || entry->second.progress.mark != mark) {
+      return Status::Ok();
+    }
+    if (latest) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const bool awaits, Awaits(store_, entry->second, *latest));
+      const std::int64_t decided_ns = latest->origin.cluster == action.origin.cluster
+                                          ? latest->origin.changed_ns
+                                          : latest->time_ms * kNsPerMs;
+      if (awaits || action.origin.changed_ns <= decided_ns) {
+        is_settled = !awaits;
+        return Status::Ok();
+      }
+    }
+    is_settled = true;
+    action.origin.timeline = entry->second.progress.timeline;
+    return AddAction(store_, head, writes, action);
+  });
+  return status.ok() ? Result<bool>(is_settled) : std::unexpected(status);
 }
 
 Result<QueuedAction> ActionQueue::Find(std::uint64_t number) {

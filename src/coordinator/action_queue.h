@@ -47,6 +47,8 @@ class ActionQueue {
     std::string cluster;
     Progress expected;
     std::optional<QueuedAction> action = {};
+    // The cluster is the action's origin. Executing it again could undo a later command there.
+    bool needs_only_mark = false;
   };
 
   explicit ActionQueue(RecordStore& store) : store_(store) {}
@@ -72,6 +74,9 @@ class ActionQueue {
   [[nodiscard]] Result<bool> LacksFreeze(const QueuedAction& freeze, std::uint64_t mark);
   // Appends the freeze if the queue lacks it.
   [[nodiscard]] Status RecoverFreeze(QueuedAction freeze, std::uint64_t mark);
+  // Appends a status that its origin showed at `mark`, unless the queue has it or a later decision.
+  // An account is enabled only if the queue has frozen it. Returns false if it is too early to tell.
+  [[nodiscard]] Result<bool> AdoptStatus(QueuedAction action, std::uint64_t mark);
 
   // The results of Find and List have a pending outcome for each cluster that awaits the action.
   [[nodiscard]] Result<QueuedAction> Find(std::uint64_t number);

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/time_units.h"
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "store/record_node_for_test.h"
 #include "store/sqlite_store.h"
@@ -42,6 +43,21 @@ class ActionQueueTest : public testing::Test {
       const ActionQueue::Progress after{due->expected.timeline, due->action->Mark()};
       EXPECT_TRUE(queue_.Conclude(*due->action, {.cluster = cluster, .state = state}, after).ok());
     }
+  }
+  ActionQueue::Due DueAt(const std::string& cluster) {
+    const auto list = queue_.Next(members_).value();
+    return *std::ranges::find(list, cluster, &ActionQueue::Due::cluster);
+  }
+  // The cluster shows account 7 with this status. Returns whether that is settled.
+  bool Show(const std::string& cluster, const std::string& status, std::int64_t changed_ms,
+            std::uint64_t marks_behind = 0) {
+    const QueuedAction action = {
+        .time_ms = 1'000,
+        .endpoint = &*std::ranges::find(AdminEndpoints(), AdminEndpointId::kAccountStatus,
+                                        &AdminEndpoint::id),
+        .parameters = {{"accountId", "7"}, {"status", status}},
+        .origin = {.cluster = cluster, .changed_ns = changed_ms * kNsPerMs}};
+    return queue_.AdoptStatus(action, DueAt(cluster).expected.mark - marks_behind).value();
   }
 
   TemporaryDirectory directory_;
@@ -159,6 +175,41 @@ TEST_F(ActionQueueTest, AQueueThatWentBackTakesAClustersFreezeUnlessItHasALaterD
   ASSERT_TRUE(queue_.RecoverFreeze(freeze, lost).ok());
   EXPECT_EQ(Drain("A"), Numbers{3});
   EXPECT_GT(queue_.Find(3)->Mark(), lost);
+}
+
+TEST_F(ActionQueueTest, AStatusFromANodeIsQueuedOnceAndNotSentBack) {
+  EXPECT_TRUE(Show("A", "ACTIVE", 100));
+  EXPECT_TRUE(Show("A", "DISABLED", 200));
+  EXPECT_TRUE(Show("A", "DISABLED", 200));
+  EXPECT_TRUE(DueAt("A").needs_only_mark);
+  EXPECT_FALSE(DueAt("B").needs_only_mark);
+  // The operator was faster than the queue, whose time is later.
+  EXPECT_FALSE(Show("A", "ACTIVE", 300));
+  EXPECT_EQ(Drain("A"), Numbers{1});
+  EXPECT_TRUE(Show("A", "ACTIVE", 300));
+  EXPECT_EQ(Drain("A"), Numbers{2});
+  EXPECT_TRUE(Show("A", "DISABLED", 200));  // a slower Coordinator
+  EXPECT_EQ(Drain("B"), (Numbers{1, 2}));
+}
+
+TEST_F(ActionQueueTest, AClusterThatMissesAFreezeDoesNotLiftIt) {
+  Add(AdminEndpointId::kAccountStatus, "7", "ACTIVE");
+  Drain("B");
+  Add(AdminEndpointId::kAccountStatus);
+  const ActionQueue::Progress before = DueAt("B").expected;
+  EXPECT_FALSE(Show("B", "ACTIVE", 900));  // it has executed the first action late
+  Drain("B");
+  EXPECT_FALSE(Show("B", "ACTIVE", 900, 1));  // it has lost the second
+  ASSERT_TRUE(queue_.Align(DueAt("B"), {.timeline = 5, .mark = before.mark}).ok());
+  EXPECT_FALSE(Show("B", "ACTIVE", 900));
+  EXPECT_EQ(Drain("B"), Numbers{2});
+}
+
+TEST_F(ActionQueueTest, AnOriginThatHasLostItsFreezeGetsItBack) {
+  EXPECT_TRUE(Show("A", "DISABLED", 200));
+  ASSERT_TRUE(queue_.Align(DueAt("A"), {.timeline = 5, .mark = 0}).ok());
+  EXPECT_TRUE(DueAt("A").action.has_value());
+  EXPECT_FALSE(DueAt("A").needs_only_mark);
 }
 
 }  // namespace

@@ -93,14 +93,14 @@ class Coordinator::Impl final : public HttpHandler {
         operator_calls_(deps.clock, calls_, records_, deps.operator_key, deps.keys.hold()),
         witness_(deps.loop, deps.clock, operator_calls_),
         transfers_(deps.loop, operator_calls_, witness_),
-        terms_(deps.loop, operator_calls_),
+        action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_, witness_),
+        terms_(deps.loop, operator_calls_, action_driver_),
         migrations_(deps.loop, operator_calls_, keeper_, terms_),
         actions_({.clock = deps.clock,
                   .keys = deps.keys,
                   .audit = deps.audit,
                   .loop = deps.loop,
                   .endpoint = kEndpoint}),
-        action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_, witness_),
         debtors_(deps.loop, operator_calls_, action_driver_),
         router_({.clock = deps.clock,
                  .keys = deps.keys,
@@ -439,10 +439,10 @@ class Coordinator::Impl final : public HttpHandler {
   OperatorCalls operator_calls_;
   ClusterWitness witness_;
   TransferDriver transfers_;
+  ActionDriver action_driver_;
   TermsDriver terms_;
   MigrationDriver migrations_;
   AuditedActions actions_;
-  ActionDriver action_driver_;
   DebtorWatch debtors_;
   AdminRouter router_;
   AuditLog& audit_;

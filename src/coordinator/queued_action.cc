@@ -42,6 +42,11 @@ std::string ToJson(const QueuedAction& action) {
     json.Field("ordered", action.is_ordered);
     json.Field("storeTimeline", action.store_timeline);
     json.Field("nonce", action.nonce);
+    if (!action.origin.cluster.empty()) {
+      json.Field("origin", action.origin.cluster);
+      json.Field("originTimeline", action.origin.timeline);
+      json.Field("originTime", action.origin.changed_ns);
+    }
     json.ObjectsField("outcomes", action.outcomes, [&](const ClusterOutcome& outcome) {
       json.Field("cluster", outcome.cluster);
       json.Field("state", StateName(outcome.state));
@@ -67,6 +72,9 @@ Result<QueuedAction> ParseQueuedAction(std::string_view text) {
     to.is_ordered = reader.Flag("ordered");
     reader.Take("storeTimeline", to.store_timeline);
     to.nonce = reader.Text("nonce");
+    reader.Take("origin", to.origin.cluster);
+    reader.Take("originTimeline", to.origin.timeline);
+    reader.Take("originTime", to.origin.changed_ns);
     reader.ForEach("outcomes", [&](JsonReader& one) {
       const auto* const state = std::ranges::find(kDeliveryStates, one.Text("state"));
       to.outcomes.push_back(

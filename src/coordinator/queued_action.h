@@ -28,6 +28,13 @@ struct ClusterOutcome {
   std::string response = {};  // the cluster's last response, a JSON object; empty: none
 };
 
+// The cluster at whose node an operator has set an account's status.
+struct ActionOrigin {
+  std::string cluster = {};  // empty: the action has no such origin
+  std::uint64_t timeline = 0;
+  std::int64_t changed_ns = 0;  // by that cluster's clock
+};
+
 struct QueuedAction {
   std::uint64_t number = 0;  // the place in the queue, from 1
   std::int64_t time_ms = 0;
@@ -39,6 +46,7 @@ struct QueuedAction {
   // No earlier action has this time or a later one. False if an older version wrote the record.
   bool is_ordered = false;
   std::uint64_t store_timeline = 0;  // when the operator queued it
+  ActionOrigin origin = {};
 
   // What a cluster logs once it has executed the action; 0: nothing. It is the time, because a
   // restored queue reuses its numbers.

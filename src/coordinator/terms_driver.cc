@@ -8,6 +8,7 @@
 #include "base/logging.h"
 #include "client/rest/rest_request.h"
 #include "gateway/admin/actions/admin_error.h"
+#include "lockstep_sbe/AccountStatus.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/text/account_list.h"
@@ -17,11 +18,14 @@ namespace lockstep {
 namespace {
 
 constexpr std::chrono::milliseconds kTermsInterval{1'000};
-// A cluster's revision does not cover its freezes and settings.
+// A cluster's revision does not cover its settings, and the freezes that its engine has made.
 constexpr int kPollsPerFullRead = 60;
+// The store serves one task at a time, and deliveries must get their turn.
+constexpr std::size_t kMaxStatusesPerPoll = 1'000;
 
 struct TermsPage {
   std::uint64_t revision = 0;
+  std::uint64_t mark = 0;
   std::uint64_t next = 0;
   std::vector<CustomerTerm> terms;
   ClusterLimits limits;
@@ -29,6 +33,7 @@ struct TermsPage {
 
 Status ReadTermsPage(JsonReader& json, TermsPage& page) {
   json.Take("revision", page.revision);
+  json.Take("lastAction", page.mark);
   json.Take("next", page.next);
   json.ForEach("limits",
                [&](JsonReader& row) { page.limits.rates[row.Text("name")] = row.Number("value"); });
@@ -54,7 +59,8 @@ Status TermsOutage(const std::string& cluster, const HttpResult& response) {
 
 }  // namespace
 
-TermsDriver::TermsDriver(IoThread& loop, OperatorCalls& calls) : calls_(calls) {
+TermsDriver::TermsDriver(IoThread& loop, OperatorCalls& calls, ActionDriver& actions)
+    : calls_(calls), actions_(actions) {
   if (calls_.MaySend()) {
     loop.Every(kTermsInterval, [this] { Poll(); });
   }
@@ -85,8 +91,13 @@ void TermsDriver::Poll() {
         }
       }
     };
-    Read(name, ++watched.polls % kPollsPerFullRead == 0 ? 0 : watched.revision,
-         [this, name, end](const Status& read) { read.ok() ? Deliver(name, end) : end(read); });
+    if (++watched.polls % kPollsPerFullRead == 0) {
+      watched.revision = 0;
+      watched.settled.clear();  // another Coordinator may have queued a stale status, and died
+    }
+    Read(name, watched.revision, [this, name, end](const Status& read) {
+      read.ok() ? SpreadStatuses(name, [this, name, end] { Deliver(name, end); }) : end(read);
+    });
   }
 }
 
@@ -118,7 +129,10 @@ void TermsDriver::ReadTerms(const std::shared_ptr<Reading>& reading, std::uint64
           response.status == 404 || HasErrorOf(response, AdminErrorKind::kUnderOlderRules);
       return reading->done(is_older ? Status::Ok() : TermsOutage(reading->cluster, response));
     }
-    reading->revision = from == 0 ? page->revision : reading->revision;
+    if (from == 0) {
+      reading->revision = page->revision;
+      reading->found.mark = page->mark;
+    }
     if (reading->revision == reading->known_revision) {
       return reading->done(Status::Ok());
     }
@@ -166,6 +180,41 @@ void TermsDriver::Plan() {
   }
   plan_ = std::move(plan);
   difference_count_ = plan_.differences.size();
+}
+
+void TermsDriver::SpreadStatuses(const std::string& cluster, const std::function<void()>& done) {
+  const auto known = known_.find(cluster);
+  if (known == known_.end()) {
+    return done();
+  }
+  std::vector<AccountDecision> decisions;
+  const auto& terms = known->second.terms;
+  const auto& settled = watched_[cluster].settled;
+  for (auto at = terms.lower_bound({sbe::TermKind::STATUS, 0}); at != terms.end(); ++at) {
+    const CustomerTerm& term = at->second;
+    if (const auto seen = settled.find(term.subject);
+        term.kind == sbe::TermKind::STATUS &&
+        (seen == settled.end() || seen->second != term.changed_ns)) {
+      decisions.push_back({.account = term.subject,
+                           .changed_ns = term.changed_ns,
+                           .is_frozen = term.amount == sbe::AccountStatus::DISABLED});
+    }
+  }
+  if (decisions.empty()) {
+    return done();
+  }
+  // A long past must not delay a new freeze.
+  std::ranges::sort(decisions, std::greater(), &AccountDecision::changed_ns);
+  decisions.resize(std::min(decisions.size(), kMaxStatusesPerPoll));
+  const auto on_settled = [this, cluster, done](const std::vector<AccountDecision>& list) {
+    if (const auto found = watched_.find(cluster); found != watched_.end()) {
+      for (const AccountDecision& decision : list) {
+        found->second.settled[decision.account] = decision.changed_ns;
+      }
+    }
+    done();
+  };
+  actions_.SpreadDecisions(cluster, known->second.mark, std::move(decisions), on_settled);
 }
 
 void TermsDriver::Deliver(const std::string& cluster, const Done& done) {

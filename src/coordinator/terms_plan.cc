@@ -38,7 +38,8 @@ CustomerTerm LastTierOf(const ClusterTerms& cluster) {
 }
 
 void MergeTerm(CommonTerms& common, const CustomerTerm& term) {
-  if (!term.asset.empty() && term.asset != common.last_tier.asset) {
+  if (term.kind == TermKind::STATUS ||
+      (!term.asset.empty() && term.asset != common.last_tier.asset)) {
     return;
   }
   if (term.kind == TermKind::VOLUME || term.kind == TermKind::OTHER_VOLUME) {

@@ -27,6 +27,7 @@ struct ClusterTerms {
   std::map<Key, CustomerTerm> terms;
   std::set<std::uint64_t> frozen;  // accounts
   ClusterLimits limits;
+  std::uint64_t mark = 0;  // of the last queued action that the cluster had executed
 };
 
 struct TermsPlan {

@@ -70,6 +70,10 @@ TEST(TermsPlanTest, AFrozenAccountGetsNoActiveRow) {
   EXPECT_THAT(plan.differences, ElementsAre("account 7 is disabled, but not on cluster B"));
 }
 
+TEST(TermsPlanTest, AStatusIsLeftToTheActionQueue) {
+  EXPECT_EQ(CopiesFor("STATUS,7,20,2,0,0,", "STATUS,7,10,1,0,0,"), " | ");
+}
+
 TEST(TermsPlanTest, OnlyALowerLimitIsAnObstacle) {
   const ClusterLimits unlimited{{{"sessions", 0}}, {}};
   const ClusterLimits limited{{{"sessions", 64}}, {}};

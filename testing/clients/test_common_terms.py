@@ -1,4 +1,4 @@
-"""A customer's fees and limits are the same on every cluster, wherever the operator has set them."""
+"""A customer's fees, limits and status are the same on every cluster, wherever the operator has set them."""
 
 import subprocess
 from decimal import Decimal
@@ -41,6 +41,31 @@ def test_a_rebate_follows_its_order_and_a_later_change_comes_back():
         wait_until(lambda: terms_of(clusters, "A") == terms_of(clusters, "B"))
         assert at(clusters, "B", "maker").signed("GET", "/api/v3/account")["tradeGroupId"] == 3
         assert ",-100," not in terms_of(clusters, "A")
+
+
+def test_a_status_that_one_node_gets_holds_on_every_cluster():
+    with FixClusters(nodes=1) as clusters:
+        def set_status(cluster, status):
+            at(clusters, cluster, "admin").signed("PUT", "/admin/v1/account/status", accountId=MAKER, status=status)
+
+        def statuses():
+            return {at(clusters, cluster, "admin").signed("GET", "/admin/v1/account", accountId=MAKER)["status"] for cluster in "AB"}
+
+        def queued():
+            actions = Rest(clusters.coordinator, clusters.keys["admin"]).signed("GET", "/coordinator/v1/actions", all=True)["actions"]
+            return [action["parameters"]["status"] for action in actions if action["act"] == "SET_ACCOUNT_STATUS" and action["complete"]]
+
+        at(clusters, "B", "maker").signed("POST", "/api/v3/order", side="SELL", **ORDER | {"symbol": "ETHUSDT"})
+        set_status("A", "DISABLED")
+        wait_until(lambda: queued() == ["DISABLED"])
+        assert statuses() == {"DISABLED"}
+        assert at(clusters, "B", "maker").signed("GET", "/api/v3/openOrders") == []
+
+        clusters.kill("coordinator")
+        set_status("B", "ACTIVE")
+        clusters.start_coordinator()
+        wait_until(lambda: queued() == ["DISABLED", "ACTIVE"])
+        assert statuses() == {"ACTIVE"}
 
 
 def test_the_volumes_of_idle_clusters_add_up_to_a_tier(tmp_path, monkeypatch):

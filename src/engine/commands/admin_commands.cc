@@ -24,6 +24,7 @@
 #include "engine/state/ledger.h"
 #include "engine/state/migration_table.h"
 #include "engine/state/symbol_table.h"
+#include "engine/terms/term_commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/symbol_limits.h"
@@ -236,9 +237,13 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
   }
   if (account == 0) {
     // A transfer from another cluster may arrive later, and must not create the account as active.
-    return disables && id != 0 && state_.rules() >= kRulesOfTransfers
-               ? AddAccount(id, status)
-               : RejectReason::UNKNOWN_ACCOUNT;
+    const RejectReason reason = disables && id != 0 && state_.rules() >= kRulesOfTransfers
+                                    ? AddAccount(id, status)
+                                    : RejectReason::UNKNOWN_ACCOUNT;
+    if (reason == RejectReason::NONE) {
+      DateStatus(state_, state_.accounts.Find(id));
+    }
+    return reason;
   }
   if (!activates && !disables) {
     return RejectReason::INVALID_DEFINITION;
@@ -247,6 +252,7 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
     return RejectReason::INVALID_DEFINITION;  // its orders would spend the insurance fund
   }
   state_.accounts.SetStatus(account, status);
+  DateStatus(state_, account);
   reporter_.ReportAccount(account);
   return RejectReason::NONE;
 }

@@ -226,8 +226,10 @@ std::uint64_t AccountProfileTable::LinkDigest(std::uint32_t account) const {
   if (link == ProfileLink{}) {
     return 0;
   }
-  std::uint64_t digest =
-      Mix(account, std::uint64_t{link.other_series} << 32 | link.is_placeholder, kKind + 4);
+  std::uint64_t digest = Mix(account,
+                             std::uint64_t{link.other_series} << 32 |
+                                 std::uint64_t{link.status} << 16 | link.is_placeholder,
+                             kKind + 4);
   for (const std::int64_t changed_ns : link.changed_ns) {
     digest = Mix(digest, static_cast<std::uint64_t>(changed_ns));
   }

@@ -35,16 +35,17 @@ static_assert(sizeof(FeeTier) == 16);
 
 // What keeps a profile equal on all clusters. Zero before rules 9.
 struct ProfileLink {
-  enum Part : std::uint8_t { kFees, kFuturesFees, kTradeGroup, kParts };
+  enum Part : std::uint8_t { kFees, kFuturesFees, kTradeGroup, kStatus, kParts };
 
   std::int64_t changed_ns[kParts];
   std::int64_t other_volume;     // on all other clusters
   std::uint32_t other_series;    // the Currency::series of other_volume
-  std::uint32_t is_placeholder;  // 1: a copy has added the account, and no CreateAccount yet
+  std::uint16_t is_placeholder;  // 1: a copy has added the account, and no CreateAccount yet
+  std::uint16_t status;          // the AccountStatus that an operator set last
 
   friend bool operator==(const ProfileLink&, const ProfileLink&) = default;
 };
-static_assert(sizeof(ProfileLink) == 40);
+static_assert(sizeof(ProfileLink) == 48);
 
 struct AccountProfile {
   static constexpr std::uint32_t kDays = 30;
@@ -61,7 +62,7 @@ struct AccountProfile {
   std::uint16_t has_futures_fees;  // 0 or 1
   ProfileLink link;
 };
-static_assert(sizeof(AccountProfile) == 208);
+static_assert(sizeof(AccountProfile) == 216);
 
 class AccountProfileTable {
  public:

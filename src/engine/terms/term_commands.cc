@@ -12,6 +12,7 @@
 #include "lockstep_sbe/TermRow.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -122,6 +123,16 @@ void TermCommands::Store(AccountSlot account, const Term& term) {
 }
 
 // ---- an operator's commands ----
+
+void DateStatus(EngineState& state, AccountSlot account) {
+  if (state.rules() >= kRulesOfCommonTerms) {
+    ProfileLink link = state.profiles.Of(account).link;
+    std::int64_t& changed_ns = link.changed_ns[ProfileLink::kStatus];
+    changed_ns = std::max(state.clock.now_ns, changed_ns + 1);
+    link.status = state.accounts[account].status;
+    state.profiles.SetLink(account, link);
+  }
+}
 
 RejectReason TermCommands::SetAccountTerms(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::SetAccountTerms>(command);
@@ -244,8 +255,11 @@ QuerySummary TermCommands::Query(std::uint64_t skip, std::uint64_t known_revisio
   day = std::max(day, state_.clock.Today());
   if (skip == 0) {
     // Any JSON parser can hold 53 bits.
-    const std::uint64_t revision = Mix(profiles_.Revision(), day) >> 11 | 1;
-    Report({.kind = TermKind::REVISION, .subject = revision});
+    const std::uint64_t mark = TimelineOf(state_).last_action;
+    const std::uint64_t revision = Mix(profiles_.Revision(), day, mark) >> 11 | 1;
+    Report({.kind = TermKind::REVISION,
+            .subject = revision,
+            .amount = static_cast<std::int64_t>(mark)});
     if (revision == known_revision) {
       return {};
     }
@@ -278,6 +292,14 @@ std::uint32_t TermCommands::ListAccount(AccountSlot account, std::uint32_t day) 
   for (const TermKind::Value kind :
        {TermKind::FEES, TermKind::FUTURES_FEES, TermKind::TRADE_GROUP, TermKind::OTHER_VOLUME}) {
     list(AccountTerm(account, kind));
+  }
+  // The engine's own freezes are no operator's decision.
+  if (const ProfileLink& link = profiles_.Of(account).link;
+      link.status == state_.accounts[account].status) {
+    list({.kind = TermKind::STATUS,
+          .subject = state_.accounts[account].id,
+          .changed_ns = link.changed_ns[ProfileLink::kStatus],
+          .amount = link.status});
   }
   list({.kind = TermKind::VOLUME,
         .subject = state_.accounts[account].id,

@@ -17,7 +17,7 @@ bool ReadTermField(std::string_view text, auto& to) {
 }
 
 bool ReadTermField(std::string_view text, sbe::TermKind::Value& to) {
-  for (std::uint8_t kind = sbe::TermKind::FEES; kind <= sbe::TermKind::VOLUME; ++kind) {
+  for (std::uint8_t kind = sbe::TermKind::FEES; kind <= sbe::TermKind::STATUS; ++kind) {
     to = sbe::TermKind::get(kind);
     if (text == sbe::TermKind::c_str(to)) {
       return true;

@@ -35,6 +35,7 @@ void WriteTermsPage(JsonWriter& json, const ReferenceData& reference,
   for (const ListedTerm& row : rows) {
     if (row.kind == sbe::TermKind::REVISION) {
       json.Field("revision", row.subject);
+      json.Field("lastAction", row.amount);
     } else {
       terms.push_back({row.kind, row.subject, row.changed_ns, row.amount, row.maker_fee_ppm,
                        row.taker_fee_ppm,
