@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <utility>
 
 #include "base/event_sink.h"
 #include "base/time_units.h"
@@ -33,6 +34,7 @@
 #include "protocol/rules.h"
 #include "protocol/sessions.h"
 #include "protocol/shape.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -256,7 +258,11 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     return;
   }
 
-  if (const auto [outcome, is_new, rejection] = Admit(upcoming); is_new) {
+  if (const auto [outcome, is_new, rejection, has_waited] = Admit(upcoming); is_new) {
+    if (has_waited) [[unlikely]] {
+      current.context.flags |= kCommandHasWaited;
+      current.shortfall_place = CommandPlace(outcome->log_position, outcome->command_index);
+    }
     // The request is already remembered; only its outcome is still to be filled in.
     outcome->log_position = parts_.state.clock.log_position;
     outcome->command_index = index;
@@ -284,13 +290,18 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
 
 // The loop runs at most twice. A second call of Admit would keep the compiler from inlining it.
 Deduplicator::Verdict Dispatcher::Admit(const LookAhead::Upcoming& upcoming) {
-  if ((parts_.current.context.request_id_high | parts_.current.context.request_id_low) == 0) {
+  CommandContext& context = parts_.current.context;
+  const bool has_waited =
+      (context.flags & kCommandHasWaited) != 0 && parts_.state.rules() >= kRulesOfOrderGuards;
+  if (has_waited) [[unlikely]] {
+    parts_.current.shortfall_place = std::exchange(context.request_id_high, 0);
+  }
+  if (has_waited || (context.request_id_high | context.request_id_low) == 0) {
     parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
     return {&unremembered_, true, RejectReason::NONE};
   }
   for (;;) {
-    const Deduplicator::Verdict verdict =
-        parts_.requests.Admit(parts_.current.context, upcoming.hashes);
+    const Deduplicator::Verdict verdict = parts_.requests.Admit(context, upcoming.hashes);
     if (verdict.rejection != RejectReason::REQUEST_TABLE_FULL) [[likely]] {
       return verdict;
     }

@@ -207,8 +207,10 @@ struct MigratedCountdown {
   SymbolPartKind kind = kKind;
   std::uint8_t reserved[7] = {};
   std::uint64_t account = 0;
-  std::int64_t ends_ns = 0;  // may still change, so the hash excludes it; 0: stopped
-  std::uint8_t reserved2[136] = {};
+  // These two may still change, so the hash excludes them.
+  std::int64_t ends_ns = 0;     // 0: stopped
+  std::int64_t renewed_ns = 0;  // 0: not during this migration; INT64_MAX: it has expired
+  std::uint8_t reserved2[128] = {};
 };
 static_assert(sizeof(MigratedCountdown) == kSymbolPartBytes);
 

@@ -15,6 +15,17 @@ inline constexpr std::uint16_t kCommandMayTransfer = 2;
 // the result is replayed and nothing executes. The second first makes it INSUFFICIENT_BALANCE.
 inline constexpr std::uint16_t kCommandReplaysShortfall = 32;
 inline constexpr std::uint16_t kCommandGivesUp = 64;
+// CommandHeader flag since rules 9, for a command that has waited for funds and whose request id
+// does not tell so. requestIdHigh is the CommandPlace of the shortfall; events have 0 there. The
+// engine does not remember the request.
+inline constexpr std::uint16_t kCommandHasWaited = 128;
+
+// Orders the commands of a log, and the due work that precedes an entry's commands. Places wrap
+// around, so compare their difference. A command's place is not 0.
+constexpr std::uint64_t CommandPlace(std::int64_t log_position, std::uint16_t command_index) {
+  return static_cast<std::uint64_t>(log_position) << 16U |
+         static_cast<std::uint16_t>(command_index + 1);
+}
 
 // TransferOut's mayBeLess since rules 9: also send half of the free balance that would remain.
 inline constexpr std::uint8_t kTransferSplitsRest = 2;

@@ -2,9 +2,11 @@
 
 import contextlib
 import signal
+from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 
 import pytest
+import requests
 from binary_client import COMMANDS, SAMPLES, BinaryClient, template_of
 from customer_venue import Venue, open_venue, send
 from exchange import wait_until
@@ -130,6 +132,44 @@ def test_no_order_follows_a_cancel_on_disconnect(firm, port):
     with firm.fix(binance=True) as client:
         client.send("D", bid("later", 5, True))
         wait_until(lambda: firm.open_orders() == ["later"])
+
+
+@contextlib.contextmanager
+def counted_on_b(venue, metric, more):
+    """Waits, after the block, until the metric has grown."""
+    def read():
+        lines = requests.get(f"http://{venue.address('B')}/metrics", timeout=20).text.splitlines()
+        return sum(float(line.split()[1]) for line in lines if line.startswith(f"lockstep_{metric} "))
+
+    before = read()
+    yield
+    wait_until(lambda: read() >= before + more, 20)
+
+
+@pytest.mark.parametrize("ending", ["countdown", "mass cancel"])
+def test_no_waiting_order_outlives_a_cancel_from_another_connection(venue, firm, ending):
+    node = Rest(venue.address("B"), firm.key)
+    order = {"symbol": "ETHUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": 1, "price": 100}
+    with firm.fix() as standard, firm.fix(binance=True) as dialect, firm.binary() as binary, ThreadPoolExecutor(2) as pool:
+        with paused(venue, "A0"):
+            with counted_on_b(venue, "fix_commands_total", 2):
+                standard.send_raw(standard.encode("D", bid("first")) + standard.encode("D", bid("behind")))
+            with counted_on_b(venue, 'rejects_total{reason="funds_missing"}', 3):
+                dialect.send("D", bid("dialect", binance=True))
+                on_binary = pool.submit(binary.ask, binary_bid())
+                on_edge = pool.submit(send, venue.edge, firm.key, "POST", "/api/v3/order", **order)
+            if ending == "countdown":
+                node.signed("POST", "/api/v3/countdownCancelAll", countdownTime=1)
+            else:
+                send(venue.address("B"), firm.key, "DELETE", "/api/v3/openOrders", symbol="ETHUSDT")
+        assert [standard.expect("8", {150: 8})[11] for _ in range(2)] == ["first", "behind"]
+        dialect.expect("8", {11: "dialect", 150: 8, 25016: -2010})
+        assert SAMPLES["Reject"].read(on_binary.result()[-1], "reason") == INSUFFICIENT_BALANCE
+        assert on_edge.result().json()["code"] == -2010
+        assert firm.open_orders() == []
+        wait_until(lambda: firm.funds_on("B") > 0)
+        standard.send("D", bid("later"))
+        standard.expect("8", {11: "later", 150: 0})
 
 
 def test_each_order_gets_one_response_if_the_node_dies_during_the_wait(venue, firm):

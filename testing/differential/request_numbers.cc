@@ -31,7 +31,7 @@ Step RequestNumbers::Change(Step step) {
   const std::uint16_t may_transfer =
       random_.Chance(30) ? random_.Pick<std::uint16_t>(
                                {kCommandMayTransfer, kCommandMayTransfer | kCommandReplaysShortfall,
-                                kCommandGivesUp})
+                                kCommandGivesUp, kCommandMayTransfer | kCommandHasWaited})
                          : std::uint16_t{0};
   header.flags(may_transfer);
   if (random_.Chance(50)) {

@@ -204,8 +204,8 @@ Message SessionGenerator::Finish(std::uint64_t account, SessionStep step) {
   auto codec = Decode<sbe::SessionStep>(bytes);
   codec.header().account(account).originSession(Below(3));
   codec.header().reserved(static_cast<std::uint32_t>(random_.Chance(1) ? Below(4) : 0));
-  codec.header().flags(
-      random_.Pick<std::uint16_t>({0, kCommandMayTransfer, kCommandSenderIsRegistered}));
+  codec.header().flags(random_.Pick<std::uint16_t>(
+      {0, kCommandMayTransfer, kCommandSenderIsRegistered, kCommandHasWaited}));
   return {bytes.begin(), bytes.end()};
 }
 

@@ -83,12 +83,6 @@ class FundedCommandsTest : public ::testing::Test, public FundedCommands::User {
     return shortfall.units;
   }
 
-  SimulatedClock clock_{1'700'000'000 * kNsPerSecond};
-
- private:
-  WrittenCommand* FindWaiting(RequestId& /*id*/) override { return &record_; }
-  void OnGivenUp(const PrivateEvent& rejection) override { Receive(rejection); }
-
   void Apply(std::span<const std::byte> command) {
     std::vector<std::byte> buffer(2'048);
     EntryBuilder builder(buffer.data(), buffer.size());
@@ -103,6 +97,12 @@ class FundedCommandsTest : public ::testing::Test, public FundedCommands::User {
       }
     }
   }
+
+  SimulatedClock clock_{1'700'000'000 * kNsPerSecond};
+
+ private:
+  WrittenCommand* FindWaiting(const RequestId& /*id*/) override { return &record_; }
+  void OnGivenUp(const PrivateEvent& rejection) override { Receive(rejection); }
 
   void Receive(const PrivateEvent& event) {
     if (!funded_->Intercept(event)) {
@@ -180,9 +180,21 @@ TEST_F(FundedCommandsTest, AnOrderDoesNotOutliveItsCountdown) {
   clock_.AdvanceNs(600 * kNsPerMs);
   Send("cancel_all_after after_ms=500");
   Send(kBid + " request=2");
-  EXPECT_EQ(Settle(), "1:INSUFFICIENT_BALANCE");
+  EXPECT_EQ(Settle(), "");
   Fetch();
-  EXPECT_EQ(Settle(), "2:NEW");
+  EXPECT_EQ(Settle(), "1:INSUFFICIENT_BALANCE 2:NEW");
+}
+
+TEST_F(FundedCommandsTest, AnotherConnectionsMassCancelEndsOnlyTheOrdersBeforeIt) {
+  Send(kBid + " request=1");
+  Send(kBid);
+  EXPECT_EQ(Settle(), "");
+  Apply(CommandFromText("cancel_all account=1").value());
+  Send(kBid + " request=2");
+  Send(kBid);
+  EXPECT_EQ(Settle(), "");
+  Fetch();
+  EXPECT_EQ(Settle(), "1:INSUFFICIENT_BALANCE 0:INSUFFICIENT_BALANCE 2:NEW 0:NEW");
 }
 
 TEST_F(FundedCommandsTest, WithoutFundsTheVerdictIsThatOfASingleCluster) {

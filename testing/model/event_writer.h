@@ -56,6 +56,7 @@ struct CommandContext {
   bool is_target_registered = false;  // a flag of the command header
   std::uint64_t main_account = 0;
   std::int64_t received_ns = 0;
+  std::optional<std::uint64_t> shortfall_place;  // of a command that has waited for funds
 };
 
 // The header fields of an event that do not come from the context.

@@ -191,6 +191,9 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   if (const Reason reason = CheckAccountAndSymbol(false); reason != kPass) {
     return Reject(reason);
   }
+  if (IsCancelledInWait(request.orders.front().side)) {
+    return Reject(INSUFFICIENT_BALANCE);
+  }
   Symbol& symbol = *FindSymbol(context_.symbol);
   if (!symbol.IsOpenForOrders()) {
     return Reject(MARKET_CLOSED);

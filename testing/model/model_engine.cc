@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "protocol/trailing_record.h"
+#include "protocol/transfers.h"
 #include "testing/model/contracts.h"
 #include "testing/model/custody.h"
 #include "testing/model/durable_sessions.h"
@@ -209,13 +210,17 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
           FieldAt<std::uint16_t>(command, sbe::CommandHeader::flagsEncodingOffset()))) {
     return;
   }
+  if (rules_ >= 9 &&
+      (FieldAt<std::uint16_t>(command, sbe::CommandHeader::flagsEncodingOffset()) & 128) != 0) {
+    context_.shortfall_place = std::exchange(context_.request_high, 0);
+  }
   // A command rejected because of its request id is not decoded further, so its Reject has no
   // client order id.
   CommandContext unread = context_;
   unread.client_order_id.clear();
   events_.BeginCommand(unread);
   const RequestKey key{context_.account, context_.request_high, context_.request_low};
-  if (key.high == 0 && key.low == 0) {
+  if (context_.shortfall_place || (key.high == 0 && key.low == 0)) {
     events_.BeginCommand(context_);
     return DispatchWithRow(command);
   }
@@ -253,6 +258,9 @@ void ModelEngine::RespondToDuplicate(RememberedRequest& first, std::span<const s
   }
   if (first.outcome.reason != FUNDS_MISSING || (flags & 32) != 0) {
     return events_.Replayed(ResponseAddress(), first);
+  }
+  if (rules_ >= 9) {
+    context_.shortfall_place = CommandPlace(first.log_position, first.command_index);
   }
   RememberedRequest again = Execute(command);
   again.at_ns = first.at_ns;

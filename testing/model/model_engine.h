@@ -319,6 +319,8 @@ class ModelEngine {
   bool BeginGuardedCommand(std::uint16_t flags);
   void EndGuardedConnections();
   std::int64_t EndConnection(std::uint64_t account, bool only_own);
+  void CancelWaiting(std::uint64_t account, std::uint32_t symbol, Side side);
+  [[nodiscard]] bool IsCancelledInWait(Side side) const;
   static bool IsLevel(std::uint8_t peg) { return peg <= 101 || (peg >= 128 && peg <= 228); }
   void AmendOrder(std::span<const std::byte> command);
   // AmendOrder from check 4 on.

@@ -412,6 +412,7 @@ void ModelEngine::ReportMissingFunds(const Symbol& symbol, const OrderRequest& r
   const bool buy = request.side == sbe::Side::BUY;
   events_.FundsMissing(AddressOf(context_.account, 0), buy ? symbol.quote_asset : symbol.base_asset,
                        static_cast<std::int64_t>(missing));
+  sessions_.last_shortfall_ns = rules_ >= 9 ? now_ns_ : INT64_MIN;
   Reject(FUNDS_MISSING);
 }
 

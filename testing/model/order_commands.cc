@@ -59,6 +59,9 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
     return Reject(reason);
   }
   Symbol& symbol = *FindSymbol(request.symbol);
+  if (IsCancelledInWait(request.side)) {
+    return Reject(INSUFFICIENT_BALANCE);
+  }
   if (const Reason reason = CheckStep22(symbol, request, 0); reason != kPass) {
     return Reject(reason);
   }
@@ -188,6 +191,7 @@ void ModelEngine::CancelAll(std::span<const std::byte> command) {
   if (group > 2) {
     return Reject(INVALID_ORDER_TYPE);
   }
+  CancelWaiting(context_.account, codec.symbol(), side);
   const std::int64_t count =
       CancelOrdersOf(context_.account, chosen, side, reason, static_cast<OrderGroup>(group));
   events_.CancelAllReport(ResponseAddress(), static_cast<std::uint64_t>(count));
@@ -260,6 +264,7 @@ void ModelEngine::EndCountdowns() {
 }
 
 std::int64_t ModelEngine::CancelOnDisconnect(std::uint64_t account, std::uint32_t contract) {
+  CancelWaiting(account, contract, sbe::Side::NONE);
   std::vector<Symbol*> open;
   for (auto& [id, symbol] : symbols_) {
     if (AcceptsCancels(symbol) && (contract == 0 || contract == id)) {
@@ -484,6 +489,7 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
     events_.FundsMissing(AddressOf(context_.account, 0),
                          before.IsBuy() ? symbol.quote_asset : symbol.base_asset,
                          static_cast<std::int64_t>(missing));
+    sessions_.last_shortfall_ns = now_ns_;
     return Reject(FUNDS_MISSING, before.id);
   }
   if ((new_price || after.leaves > before.leaves) && IsLevelFull(symbol, after, before.id)) {
@@ -551,7 +557,9 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
       return Reject(reason);
     }
   }
-  if (context_.may_transfer && rules_ >= 8 && (named.order != nullptr || allow_failure)) {
+  const bool is_cancelled = IsCancelledInWait(request.side);
+  if (!is_cancelled && context_.may_transfer && rules_ >= 8 &&
+      (named.order != nullptr || allow_failure)) {
     const Wide freed =
         named.order == nullptr ? 0 : FreedByCancel(symbol, *named.order, request.side);
     const Wide missing = FundsFor(symbol, request) - FreeFor(symbol, request) - freed;
@@ -570,7 +578,7 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
     }
   }
   // (c)
-  Reason reason = CheckStep22(symbol, request, 0);
+  Reason reason = is_cancelled ? INSUFFICIENT_BALANCE : CheckStep22(symbol, request, 0);
   if (reason == kPass) {
     reason = CheckSteps23To26(symbol, request);
   }

@@ -3,11 +3,36 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocol/transfers.h"
 #include "testing/model/model_engine.h"
 #include "testing/model/session_state.h"
 #include "testing/model/state.h"
 
 namespace lockstep::model {
+namespace {
+
+constexpr std::int64_t kWaitMemoryNs = 10'000'000'000;
+
+}  // namespace
+
+void ModelEngine::CancelWaiting(std::uint64_t account, std::uint32_t symbol, Side side) {
+  std::erase_if(sessions_.mass_cancels,
+                [&](const MassCancel& cancel) { return cancel.at_ns <= now_ns_ - kWaitMemoryNs; });
+  if (sessions_.last_shortfall_ns > now_ns_ - kWaitMemoryNs) {
+    sessions_.mass_cancels.push_back(
+        {account, symbol, side, CommandPlace(log_position_, context_.command_index), now_ns_});
+  }
+}
+
+bool ModelEngine::IsCancelledInWait(Side side) const {
+  return context_.shortfall_place &&
+         std::ranges::any_of(sessions_.mass_cancels, [&](const MassCancel& cancel) {
+           return cancel.account == context_.account && cancel.at_ns > now_ns_ - kWaitMemoryNs &&
+                  (cancel.symbol == 0 || cancel.symbol == context_.symbol) &&
+                  (cancel.side == 0 || cancel.side == side) &&
+                  static_cast<std::int64_t>(cancel.place - *context_.shortfall_place) > 0;
+         });
+}
 
 bool ModelEngine::BeginGuardedCommand(std::uint16_t flags) {
   sessions_.placer = {};

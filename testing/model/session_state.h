@@ -38,6 +38,15 @@ struct GuardedConnection {
   bool only_own = false;
 };
 
+// A mass cancel that also ends the orders that wait for funds. A symbol or side of 0 means all.
+struct MassCancel {
+  std::uint64_t account = 0;
+  std::uint32_t symbol = 0;
+  int side = 0;
+  std::uint64_t place = 0;
+  std::int64_t at_ns = 0;
+};
+
 struct SessionState {
   std::vector<DurableSession> sessions;
   std::vector<std::uint64_t> connections;
@@ -46,6 +55,8 @@ struct SessionState {
   EntryWriter writer{};  // of the last entry
   std::vector<GuardedConnection> guarded;
   Placer placer;  // of the orders that the current command places
+  std::int64_t last_shortfall_ns = INT64_MIN;
+  std::vector<MassCancel> mass_cancels;
 };
 
 }  // namespace lockstep::model

@@ -22,6 +22,7 @@
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
 #include "engine/guards/held_countdowns.h"
+#include "engine/guards/waiting_orders.h"
 #include "engine/perpetual/perpetual_orders.h"
 #include "engine/state/current_command.h"
 #include "engine/state/deadline_heap.h"
@@ -35,6 +36,7 @@
 #include "protocol/rules.h"
 #include "protocol/text/client_order_id.h"
 #include "protocol/trailing_record.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -115,6 +117,23 @@ OrderLookup OrderCommands::FindOrderToChange(RejectReason earlier, std::uint64_t
 
 // ---- new orders ----
 
+[[gnu::always_inline]] inline RejectReason OrderCommands::CheckPlacement(
+    const OrderRequest& request) {
+  return IsCancelledInWait(request.side) ? RejectReason::INSUFFICIENT_BALANCE
+                                         : CheckSpotPlacement(state_, current_.parties, request);
+}
+
+[[gnu::always_inline]] inline bool OrderCommands::IsCancelledInWait(std::uint8_t side) {
+  CommandContext& context = current_.context;
+  if ((context.flags & kCommandHasWaited) == 0 ||
+      !WaitingOrders(state_).IsCancelledSince(current_.shortfall_place, context.account,
+                                              current_.parties.symbol, side)) [[likely]] {
+    return false;
+  }
+  context.flags &= static_cast<std::uint16_t>(~kCommandMayTransfer);
+  return true;
+}
+
 RejectReason OrderCommands::NewOrder(std::span<const std::byte> command) {
   auto codec = Decode<sbe::NewOrder>(command);
   OrderRequest request = DecodeOrder(codec);
@@ -134,7 +153,7 @@ RejectReason OrderCommands::NewOrder(std::span<const std::byte> command) {
     reason = CheckPlainOrder(state_, parties.account, CurrentSymbol(), request);
   }
   if (reason == RejectReason::NONE) {
-    reason = CheckSpotPlacement(state_, parties, request);
+    reason = CheckPlacement(request);
   }
   if (reason != RejectReason::NONE) {
     return RejectNewOrder(reason, request);
@@ -154,7 +173,7 @@ RejectReason OrderCommands::NewExtendedOrder(std::uint32_t symbol_id, OrderReque
     reason = CheckSpotOrder(state_, parties.account, CurrentSymbol(), request, false);
   }
   if (reason == RejectReason::NONE) {
-    reason = CheckSpotPlacement(state_, parties, request);
+    reason = CheckPlacement(request);
   }
   if (reason != RejectReason::NONE) {
     return RejectNewOrder(reason, request);
@@ -184,6 +203,7 @@ bool OrderCommands::ReportShortfall(std::uint8_t side, Int128 needed) {
   if (missing <= 0 || missing > limits::kMaxAmount) {
     return false;
   }
+  WaitingOrders(state_).OnShortfall();
   reporter_.events().WriteFundsMissing(state_.assets[asset].id, static_cast<std::int64_t>(missing));
   return true;
 }
@@ -380,7 +400,7 @@ RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
     }
   }
   // The edge resends the whole command, so the shortfall must be known before the cancel.
-  if (MayFundList() && (named.slot != 0 || allow_failure) &&
+  if (!IsCancelledInWait(request.side) && MayFundList() && (named.slot != 0 || allow_failure) &&
       ReportShortfall(
           request.side,
           RequiredFunds(state_, parties.account, CurrentSymbol(), request) -
@@ -397,7 +417,7 @@ RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
     }
   }
 
-  reason = CheckSpotPlacement(state_, parties, request);
+  reason = CheckPlacement(request);
   if (reason != RejectReason::NONE) {
     // The outcome still describes the cancel.
     const ExecutionOutcome cancelled = current_.outcome;
@@ -421,7 +441,9 @@ RejectReason OrderCommands::PlaceOrderList(std::span<const std::byte> command) {
   OrderListRequest list = DecodeOrderList(state_.rules(), codec);
   RejectReason reason = FindParties(codec.symbol(), 0, true);
   if (reason == RejectReason::NONE) {
-    reason = CheckOrderList(state_, current_.parties, list);
+    reason = IsCancelledInWait(list.orders[0].side)
+                 ? RejectReason::INSUFFICIENT_BALANCE
+                 : CheckOrderList(state_, current_.parties, list);
   }
   if (reason == RejectReason::INSUFFICIENT_BALANCE && MayFundList()) {
     Int128 needed = 0;
@@ -509,6 +531,7 @@ RejectReason OrderCommands::CancelAll(std::span<const std::byte> command, Pendin
   request.filter = {
       .symbol = current_.parties.symbol, .side = side, .group = static_cast<std::uint8_t>(group)};
   request.reason = static_cast<std::uint8_t>(end_reason);
+  matcher_.mass_cancels().CancelWaiting(current_.context.account, request.filter);
   const auto [count, is_done] =
       matcher_.mass_cancels().CancelAll(current_.parties.account, request.filter, end_reason);
   request.count = count;
@@ -546,7 +569,7 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
     }
     if (state_.HasLegacyCountdown(account)) {
       state_.SetLegacyCountdown(account, ends_ns);
-      HeldCountdowns(state_).OnRenewal(account, ends_ns);
+      HeldCountdowns(state_).OnRenewal(current_.context.account, ends_ns);
       reporter_.events().WriteCancelAllReport(0, 0);
       return RejectReason::NONE;
     }
@@ -560,9 +583,9 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
     state_.accounts.EnsureRow(current_.context.account, account);
     pair = pair != 0 || symbol == kNoSymbol ? pair : state_.orders.pairs.Add(account, symbol);
     state_.SetCountdown(account, pair, ends_ns);
-    if (pair == 0) {
-      HeldCountdowns(state_).OnRenewal(account, ends_ns);
-    }
+  }
+  if (symbol == kNoSymbol) {
+    HeldCountdowns(state_).OnRenewal(current_.context.account, ends_ns);
   }
   reporter_.events().WriteCancelAllReport(0, 0);
   return RejectReason::NONE;
@@ -583,6 +606,7 @@ void OrderCommands::EndCountdowns() {
       if (symbol == kNoSymbol) {
         HeldCountdowns(state_).OnExpiry(account);
       }
+      matcher_.mass_cancels().CancelWaiting(ended.id, {.symbol = symbol});
       const MassCancels::Result result =
           matcher_.mass_cancels().CancelAll(account, {.symbol = symbol}, EndReason::DISCONNECT);
       cancels += 1 + result.count;

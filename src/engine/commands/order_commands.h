@@ -74,6 +74,10 @@ class OrderCommands {
                                                           std::span<const std::byte> command,
                                                           std::string_view client_id) const;
 
+  [[nodiscard]] RejectReason CheckPlacement(const OrderRequest& request);
+  // Whether a mass cancel has ended the current order while it waited for funds. If so, the command
+  // may report no further shortfall.
+  [[nodiscard]] bool IsCancelledInWait(std::uint8_t side);
   // NewOrder for a stop, an iceberg or a pegged order.
   [[gnu::noinline]] RejectReason NewExtendedOrder(std::uint32_t symbol_id, OrderRequest request);
   // Rejects a NewOrder. If another cluster may hold the missing funds, also reports their amount.

@@ -39,8 +39,11 @@ Deduplicator::Verdict Repeated(const EngineState& state, const CommandContext& c
     first.reason = RejectReason::INSUFFICIENT_BALANCE;
     first.log_position = state.clock.log_position;  // a migration copies the results by position
   }
-  return {&first, (command.flags & (kCommandGivesUp | kCommandReplaysShortfall)) == 0,
-          RejectReason::NONE};
+  const bool executes = (command.flags & (kCommandGivesUp | kCommandReplaysShortfall)) == 0;
+  return {.outcome = &first,
+          .is_new = executes,
+          .rejection = RejectReason::NONE,
+          .has_waited = executes};
 }
 
 }  // namespace

@@ -38,6 +38,7 @@ class Deduplicator {
     RequestOutcome* outcome;
     bool is_new;  // the caller executes the command
     RejectReason rejection;
+    bool has_waited = false;  // new, but `outcome` is the FUNDS_MISSING of an earlier attempt
   };
 
   // The part of the table in which a new result is stored, since rules 9.

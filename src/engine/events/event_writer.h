@@ -140,6 +140,9 @@ class EventWriter {
     return std::exchange(context_, context);
   }
   [[nodiscard]] const CommandContext& context() const { return *context_; }
+  [[nodiscard]] std::uint16_t command_index() const {
+    return static_cast<std::uint16_t>(numbers_ >> kCommandIndexShift);
+  }
   // Sets or clears the "image" flag of the following events. Such events describe state that was
   // loaded from a snapshot, or that migrates to or from another cluster.
   void SetImage(bool image) {

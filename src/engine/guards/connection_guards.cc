@@ -55,6 +55,7 @@ std::uint64_t CancelAfterDisconnect(EngineState& state, Matcher& matcher, std::u
   const AccountSlot account = state.accounts.Find(account_id);
   if (!only_own) {
     HeldCountdowns(state).OnDisconnect(account);
+    matcher.mass_cancels().CancelWaiting(account_id, {});
   }
   const CancelFilter filter = {.group = only_own ? CancelFilter::kOrphans : std::uint8_t{0}};
   return matcher.mass_cancels().CancelWithin(budget, account, filter, EndReason::DISCONNECT).count;

@@ -1,13 +1,15 @@
 // Keeps orders under their countdown through a migration: "Order guards" in docs/matching.md.
 //
 // No cluster may cancel the orders of a frozen symbol. So their deadlines are held, travel with the
-// symbol, and take effect on whichever cluster opens it.
+// symbol, and take effect on whichever cluster opens it. A renewal can overtake a deadline on its
+// way, so both clusters note the renewals during a migration, and the target takes the later one.
 #pragma once
 
 #include <cstdint>
 
 #include "engine/book/slots.h"
 #include "engine/matching/mass_cancels.h"
+#include "engine/memory/keyed_table.h"
 #include "engine/sessions/guard_table.h"
 #include "engine/state/engine_state.h"
 #include "protocol/symbol_parts.h"
@@ -21,7 +23,7 @@ class HeldCountdowns {
   // ---- an account's events. Cost: the symbols that have ever migrated ----
 
   // The countdown for all symbols replaces those that came with symbols. 0: it has been stopped.
-  void OnRenewal(AccountSlot account, std::int64_t ends_ns);
+  void OnRenewal(std::uint64_t account_id, std::int64_t ends_ns);
   void OnExpiry(AccountSlot account);
   // A connection that protected all of the account's orders has ended.
   void OnDisconnect(AccountSlot account);
@@ -33,18 +35,22 @@ class HeldCountdowns {
   void Import(SymbolSlot symbol, const MigratedCountdown& part);
   // The symbol has opened. Cancels the orders that are overdue, and starts the other countdowns.
   void Resume(SymbolSlot symbol, MassCancels& cancels);
-  // The symbol belongs to another cluster. Returns how many of its parts are dropped.
+  // The migration has ended without opening the symbol here. Returns how many of its parts are dropped.
   std::uint32_t Drop(SymbolSlot symbol);
 
  private:
   // Calls `visit(pair, role)` for the account's pair in each symbol that a migration has named.
   void ForEachMigrated(AccountSlot account, const auto& visit);
-  // Erases the symbol's countdowns, and calls `visit(pair, countdown)` for each.
+  void NoteRenewal(const TableKey& key, std::int64_t ends_ns);
+  // Erases the symbol's renewals and countdowns, and calls `visit(pair, countdown)` for each.
   void TakeAll(SymbolSlot symbol, const auto& visit);
   void Expire(std::uint32_t pair);
 
   EngineState& state_;
 };
+
+// Requires that the pair's countdown is held.
+[[nodiscard]] MigratedCountdown ExportCountdown(const EngineState& state, std::uint32_t pair);
 
 // Calls `visit(pair)` for each countdown that migrates with the symbol.
 template <class Visitor>

@@ -219,6 +219,82 @@ TEST_F(OrderGuardsTest, AClientThatRenewsOnAllClustersKeepsItsOrdersThroughALong
   EXPECT_EQ(Orders(b_), 0U);
 }
 
+// The source has been read, but the target has not got the countdown yet.
+class CountdownOnItsWayTest : public OrderGuardsTest {
+ protected:
+  CountdownOnItsWayTest() {
+    Quote();
+    Countdown(a_, 1'500);
+    Freeze(a_);
+    parts_ = a_.Read(QueryKind::kSymbolParts);
+    EXPECT_EQ(b_.Import(number_, parts_.front()).role, Role::COMING);
+  }
+  void Arrive() {
+    for (const std::vector<char>& part : parts_) {
+      ASSERT_EQ(b_.Import(number_, part).reason, Reason::NONE);
+    }
+    Finish(a_, b_);
+  }
+
+  std::vector<std::vector<char>> parts_;
+};
+
+TEST_F(CountdownOnItsWayTest, RenewalsCount) {
+  for (int i = 0; i < 3; ++i) {
+    PassSecond();
+    Countdown(b_, 1'500);
+  }
+  Arrive();
+  PassSecond();
+  EXPECT_EQ(Orders(b_), 1U);
+  PassSecond();
+  EXPECT_EQ(Orders(b_), 0U);
+}
+
+TEST_F(CountdownOnItsWayTest, AShorterCountdownCounts) {
+  Countdown(b_, 500);
+  PassSecond();
+  Arrive();
+  EXPECT_EQ(Orders(b_), 0U);
+}
+
+TEST_F(CountdownOnItsWayTest, AStopCounts) {
+  Countdown(b_, 0);
+  Arrive();
+  PassSecond();
+  PassSecond();
+  EXPECT_EQ(Orders(b_), 1U);
+}
+
+TEST_F(CountdownOnItsWayTest, ALateRenewalSavesNoOrder) {
+  Countdown(b_, 1'500);
+  PassSecond();
+  PassSecond();
+  Countdown(b_, 60'000);
+  Arrive();
+  EXPECT_EQ(Orders(b_), 0U);
+}
+
+TEST_F(CountdownOnItsWayTest, TheSourcesLaterRenewalWins) {
+  Countdown(b_, 0);
+  PassSecond();
+  Countdown(a_, 500);
+  parts_ = a_.Read(QueryKind::kSymbolParts);
+  Arrive();
+  PassSecond();
+  EXPECT_EQ(Orders(b_), 0U);
+}
+
+TEST_F(CountdownOnItsWayTest, NoRenewalUndoesADisconnectAtTheSource) {
+  Countdown(b_, 60'000);
+  PassSecond();
+  Disconnect(kCommandGuardsAccount);
+  parts_ = a_.Read(QueryKind::kSymbolParts);
+  Arrive();
+  PassSecond();
+  EXPECT_EQ(Orders(b_), 0U);
+}
+
 TEST_F(OrderGuardsTest, ATargetUnderOlderRulesRefusesACountdown) {
   Quote();
   Countdown(a_, 500);

@@ -8,6 +8,7 @@
 
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
+#include "engine/guards/waiting_orders.h"
 #include "engine/matching/matcher.h"
 #include "engine/memory/keyed_table.h"
 #include "engine/state/current_command.h"
@@ -22,6 +23,11 @@ MassCancels::Result MassCancels::CancelAll(AccountSlot account, const CancelFilt
                                            EndReason reason) {
   std::uint64_t budget = Budget();
   return CancelWithin(budget, account, filter, reason);
+}
+
+void MassCancels::CancelWaiting(std::uint64_t account_id, const CancelFilter& filter) {
+  WaitingOrders(state_).OnMassCancel(account_id, static_cast<SymbolSlot>(filter.symbol),
+                                     filter.side, reporter_.events().command_index());
 }
 
 MassCancels::Result MassCancels::CancelWithin(std::uint64_t& budget, AccountSlot account,

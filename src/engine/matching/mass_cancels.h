@@ -48,6 +48,8 @@ class MassCancels {
       : matcher_(matcher), state_(state), reporter_(reporter) {}
 
   Result CancelAll(AccountSlot account, const CancelFilter& filter, EndReason reason);
+  // Ends the account's orders that wait for funds. The account need not have a row.
+  void CancelWaiting(std::uint64_t account_id, const CancelFilter& filter);
   // Cancels a marked order in response to no command.
   [[gnu::cold, gnu::noinline]] void CancelEarly(OrderSlot slot);
 

@@ -107,6 +107,7 @@ RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
     AbortImport(migration);
   } else if (step == Step::EXPORT_BACK && is_leaving) {
     migration.role = Role::OPEN;
+    HeldCountdowns(state_).Drop(current_.parties.symbol);
   } else if (step == Step::EXPORT_BACK && is_last && before == Role::FROZEN) {
     Reopen(migration);
   } else if (step == Step::EXPORT_DONE && is_last && before == Role::FROZEN) {

@@ -219,9 +219,7 @@ void VisitPart(const EngineState& state, const Symbol& symbol, std::uint8_t stat
     case SymbolPartKind::kAuction:
       return visitor(AuctionPart(symbol));
     case SymbolPartKind::kCountdown:
-      return visitor(MigratedCountdown{
-          .account = state.accounts[orders[slot].account].id,
-          .ends_ns = state.guards->countdowns.Find({orders[slot].account_symbol})->ends_ns});
+      return visitor(ExportCountdown(state, orders[slot].account_symbol));
     default:
       break;
   }

@@ -35,6 +35,19 @@ struct HeldCountdown {
   std::uint64_t is_part;  // 1: it ran at the freeze, so it migrates with the symbol
 };
 
+// What an account has done to its countdown on this cluster while a symbol migrates from or to it.
+struct CountdownRenewal {
+  std::int64_t renewed_ns;
+  std::int64_t ends_ns;   // 0: stopped
+  std::int64_t since_ns;  // the countdown has not expired since this renewal
+};
+
+// A mass cancel that orders may have missed because they were waiting for funds.
+struct RecentCancel {
+  std::uint64_t place;  // a CommandPlace
+  std::int64_t time_ns;
+};
+
 class GuardTable {
   Arena arena_;
   OrderBinding* bindings_;  // by order slot
@@ -42,15 +55,20 @@ class GuardTable {
  public:
   // 64 times the connections that a binary port accepts by default.
   static constexpr std::uint32_t kMaxConnections = 65'536;
+  static constexpr std::uint32_t kMaxRecentCancels = 65'536;
 
   GuardTable(const EngineLimits& sizes, std::size_t order_slots)
       : arena_(Arena::BytesFor<OrderBinding>(order_slots + 1) +
                    decltype(connections)::ArenaBytes(kMaxConnections) +
-                   decltype(countdowns)::ArenaBytes(sizes.max_account_symbols),
+                   decltype(countdowns)::ArenaBytes(sizes.max_account_symbols) +
+                   decltype(renewals)::ArenaBytes(sizes.max_account_symbols) +
+                   decltype(recent_cancels)::ArenaBytes(kMaxRecentCancels),
                false),
         bindings_(arena_.Array<OrderBinding>(order_slots + 1)),
         connections(arena_, kMaxConnections, sizes.hash_seed),
-        countdowns(arena_, sizes.max_account_symbols, sizes.hash_seed) {}
+        countdowns(arena_, sizes.max_account_symbols, sizes.hash_seed),
+        renewals(arena_, sizes.max_account_symbols, sizes.hash_seed),
+        recent_cancels(arena_, kMaxRecentCancels, sizes.hash_seed) {}
 
   // Returns null unless the open order is bound to a connection.
   [[nodiscard]] const OrderBinding* BindingOf(OrderSlot slot, const Order& order) const {
@@ -66,15 +84,20 @@ class GuardTable {
   }
 
   [[nodiscard]] std::uint64_t Digest() const {
-    return Mix(Mix(writer, binding_hash), connections.digest(), countdowns.digest());
+    return Mix(Mix(writer, binding_hash, static_cast<std::uint64_t>(last_shortfall_ns)),
+               Mix(connections.digest(), countdowns.digest()),
+               Mix(renewals.digest(), recent_cancels.digest()));
   }
 
-  std::uint64_t writer = 0;        // of all connections; 0: they have several
-  std::uint64_t binding_hash = 0;  // covers every binding so far, in order
+  std::uint64_t writer = 0;            // of all connections; 0: they have several
+  std::uint64_t binding_hash = 0;      // covers every binding so far, in order
+  std::int64_t last_shortfall_ns = 0;  // of any order
   // Binary connections with cancel on disconnect, by account, session and writer. The value is
   // kCommandGuardsAccount or kCommandGuardsOwnOrders.
   KeyedTable<std::uint64_t, 1> connections;
-  KeyedTable<HeldCountdown, 1> countdowns;  // pair
+  KeyedTable<HeldCountdown, 1> countdowns;     // pair
+  KeyedTable<CountdownRenewal, 1> renewals;    // account id, symbol slot
+  KeyedTable<RecentCancel, 1> recent_cancels;  // account id, symbol slot, side; 0: any
 };
 
 }  // namespace lockstep

@@ -15,6 +15,7 @@ namespace {
 struct SavedGuards {
   std::uint64_t writer;
   std::uint64_t binding_hash;
+  std::int64_t last_shortfall_ns;
   std::uint64_t bindings;
 };
 
@@ -31,11 +32,15 @@ bool ForEachBinding(const EngineState& state, const auto& visit) {
 
 bool SaveGuardTable(const EngineState& state, SnapshotWriter& writer) {
   const GuardTable& table = *state.guards;
-  SavedGuards saved{.writer = table.writer, .binding_hash = table.binding_hash, .bindings = 0};
+  SavedGuards saved{.writer = table.writer,
+                    .binding_hash = table.binding_hash,
+                    .last_shortfall_ns = table.last_shortfall_ns,
+                    .bindings = 0};
   ForEachBinding(state, [&](const OrderBinding&) { return ++saved.bindings != 0; });
   const auto save = [&](const OrderBinding& binding) { return WriteRecord(writer, binding); };
   return WriteRecord(writer, saved) && (saved.bindings == 0 || ForEachBinding(state, save)) &&
-         table.connections.Write(writer) && table.countdowns.Write(writer);
+         table.connections.Write(writer) && table.countdowns.Write(writer) &&
+         table.renewals.Write(writer) && table.recent_cancels.Write(writer);
 }
 
 Status LoadGuardTable(EngineState& state, SnapshotReader& reader) {
@@ -53,8 +58,11 @@ Status LoadGuardTable(EngineState& state, SnapshotReader& reader) {
   LOCKSTEP_RETURN_IF_ERROR(ReadEach<OrderBinding>(reader, saved.bindings, load));
   table.writer = saved.writer;
   table.binding_hash = saved.binding_hash;
+  table.last_shortfall_ns = saved.last_shortfall_ns;
   LOCKSTEP_RETURN_IF_ERROR(table.connections.Read(reader, GuardTable::kMaxConnections));
-  return table.countdowns.Read(reader, state.orders.pairs.count());
+  LOCKSTEP_RETURN_IF_ERROR(table.countdowns.Read(reader, state.orders.pairs.count()));
+  LOCKSTEP_RETURN_IF_ERROR(table.renewals.Read(reader, state.engine_limits().max_account_symbols));
+  return table.recent_cancels.Read(reader, GuardTable::kMaxRecentCancels);
 }
 
 }  // namespace lockstep

@@ -69,6 +69,7 @@ struct CurrentCommand {
   OrderParties parties;
   OrderSlot named_order = kNoOrder;     // named by id, and owned by the command's account
   OrderSlot expected_order = kNoOrder;  // the look-ahead's guess at named_order
+  std::uint64_t shortfall_place = 0;    // valid if the context has kCommandHasWaited
 };
 
 }  // namespace lockstep

@@ -4,11 +4,9 @@
 #include <cstring>
 #include <vector>
 
-#include "base/time_units.h"
 #include "gateway/event_headers.h"
 #include "gateway/funding/superseding.h"
 #include "lockstep_sbe/CommandHeader.h"
-#include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FundsMissing.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
@@ -20,8 +18,6 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint16_t kFirstAttemptFlags = kCommandMayTransfer | kCommandReplaysShortfall;
-// An order must reach the log before the countdown that would cancel it ends.
-constexpr std::int64_t kCountdownMarginNs = 100 * kNsPerMs;
 
 sbe::CommandHeader HeaderOfCopy(std::span<const std::byte> command) {
   return {SbeBuffer(command.data()), kMessageHeaderBytes, command.size(),
@@ -76,7 +72,7 @@ struct FundedCommands::Waiter {
   }
 
   std::vector<std::byte> command;
-  RequestId id;
+  const RequestId id;
   const Origin origin;
   const std::uint64_t epoch;
   const std::int64_t first_stamp;
@@ -105,10 +101,7 @@ bool FundedCommands::SubmitAndCopy(std::span<std::byte> command, const Origin& o
     copy.origin = origin;
     copy.epoch = epoch;
   }
-  const std::uint16_t template_id = ReadMessageHeader(command).template_id;
-  if (template_id == sbe::CancelAllAfter::sbeTemplateId()) {
-    NoteCountdown(command, received_ns);
-  } else if (template_id != sbe::NewOrder::sbeTemplateId()) {
+  if (ReadMessageHeader(command).template_id != sbe::NewOrder::sbeTemplateId()) {
     for (const auto& [stamp, waiter] : waiting_) {
       waiter->NoteLater(command);
     }
@@ -116,25 +109,9 @@ bool FundedCommands::SubmitAndCopy(std::span<std::byte> command, const Origin& o
   return true;
 }
 
-void FundedCommands::NoteCountdown(std::span<const std::byte> command, std::int64_t received_ns) {
-  const auto countdown = Decode<sbe::CancelAllAfter>(command);
-  if (countdown.symbol() != 0) {
-    return;  // a contract's orders never wait
-  }
-  if (countdown_end_ns_ <= received_ns) {
-    cancelled_until_ns_ = std::max(cancelled_until_ns_, countdown_end_ns_);
-  }
-  countdown_end_ns_ =
-      countdown.countdownMs() == 0 ? 0 : received_ns + countdown.countdownMs() * kNsPerMs;
-}
-
 // ---- events ----
 
 bool FundedCommands::OnEvent(const PrivateEvent& event) {
-  if (!event.own) {
-    OnOthersEvent(event);
-    return false;
-  }
   Copy* const copy = sent_.SkipTo(CommandStampOf(event));
   if (copy == nullptr) {
     return false;
@@ -162,20 +139,6 @@ bool FundedCommands::OnEvent(const PrivateEvent& event) {
     return true;
   }
   return false;
-}
-
-// A mass cancel from elsewhere would also have ended the waiting orders of its symbol.
-void FundedCommands::OnOthersEvent(const PrivateEvent& event) {
-  if (waiting_.empty() || event.template_id != sbe::ExecutionReport::sbeTemplateId()) {
-    return;
-  }
-  auto report = Decode<sbe::ExecutionReport>(event.message());
-  if (report.endReasonRaw() == sbe::EndReason::CANCEL_ALL ||
-      report.endReasonRaw() == sbe::EndReason::DISCONNECT) {
-    for (const auto& [stamp, waiter] : waiting_) {
-      waiter->must_give_up |= SymbolNamedBy(waiter->command) == report.header().symbol();
-    }
-  }
 }
 
 std::shared_ptr<FundedCommands::Waiter> FundedCommands::WaiterOf(Copy& copy) const {
@@ -235,25 +198,25 @@ bool FundedCommands::Advance(const std::shared_ptr<Waiter>& waiter) {
   if (!waiter->original.expired()) {
     return false;
   }
-  const std::int64_t now_ns = parts_.clock.WallNs();
-  const std::int64_t cancelled_until_ns =
-      std::max(cancelled_until_ns_,
-               now_ns + kCountdownMarginNs >= countdown_end_ns_ ? countdown_end_ns_ : 0);
-  if (waiter->must_give_up || is_stopped_ || waiter->first_stamp < cancelled_until_ns) {
+  if (waiter->must_give_up || is_stopped_) {
     return GiveUp(waiter);
   }
   if (waiter->IsRepeat()) {
     return Resend(waiter, kFirstAttemptFlags);
   }
-  const FundsWait::Progress progress = waiter->funds.Check(now_ns);
+  const FundsWait::Progress progress = waiter->funds.Check(parts_.clock.WallNs());
   return progress != FundsWait::Progress::kUnderWay &&
          Resend(waiter, progress == FundsWait::Progress::kArrived ? kCommandMayTransfer : 0);
+}
+
+bool FundedCommands::IsRemembered(const Waiter& waiter) const {
+  return parts_.has_client_ids && !waiter.id.IsNone();
 }
 
 bool FundedCommands::GiveUp(const std::shared_ptr<Waiter>& waiter) {
   waiter->must_give_up = true;
   waiter->has_given_up = true;
-  if (parts_.has_client_ids && !waiter->id.IsNone()) {
+  if (IsRemembered(*waiter)) {
     // The log must have the rejection first, or a repeat of the request could still execute.
     Blank(waiter->command);
     return Resend(waiter, kCommandGivesUp);
@@ -269,9 +232,13 @@ bool FundedCommands::Resend(const std::shared_ptr<Waiter>& waiter, std::uint16_t
   if (record == nullptr) {
     return true;
   }
-  HeaderOfCopy(waiter->command).requestIdHigh(waiter->id.high).requestIdLow(waiter->id.low);
   Origin from = waiter->origin;
   from.flags |= flags;
+  if (!IsRemembered(*waiter)) {
+    HeaderOfCopy(waiter->command)
+        .requestIdHigh(CommandPlace(waiter->rejection.position, waiter->rejection.command_index));
+    from.flags |= kCommandHasWaited;
+  }
   const std::int64_t stamp = sent_.NextStamp(parts_.clock.WallNs());
   // A used-up share of the disk must not withhold the response for long.
   from.is_operator = waiter->has_given_up && waiter->funds.IsOverdue(stamp);

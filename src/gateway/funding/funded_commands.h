@@ -4,6 +4,7 @@
 // Later commands do not wait. If one of them cancels or changes a waiting order, that order is
 // *given up*: it gets INSUFFICIENT_BALANCE, which was true at its place in the session's order. So is
 // a request that waited on another connection, because nobody here knows what followed it there.
+// The engine itself rejects a waiting order that another connection or a countdown has cancelled.
 // If the node stops leading, a waiting command resolves like any other command in flight.
 //
 // Cost: with several clusters, a copy of each order until its response. With one cluster, none.
@@ -35,9 +36,8 @@ class FundedCommands {
   class User {
    public:
     virtual ~User() = default;
-    // Returns the record of a waiting command, and may give the command a new request id.
-    // Null: the session no longer expects a response.
-    [[nodiscard]] virtual WrittenCommand* FindWaiting(RequestId& id) = 0;
+    // Returns the record of a waiting command. Null: the session no longer expects a response.
+    [[nodiscard]] virtual WrittenCommand* FindWaiting(const RequestId& id) = 0;
     // Takes the rejection of a command that was given up.
     virtual void OnGivenUp(const PrivateEvent& rejection) = 0;
   };
@@ -48,7 +48,9 @@ class FundedCommands {
     const Clock& clock;
     IngressAdapter& ingress;
     const CommandsInFlight& in_flight;
-    bool has_client_ids;  // clients choose the request ids, and may repeat a request
+    // Whether clients choose the request ids, and may repeat a request. If not, the events of a
+    // command that has waited have only the low half of its id.
+    bool has_client_ids;
   };
   FundedCommands(const Parts& parts, User& user) : parts_(parts), user_(user) {}
 
@@ -84,9 +86,8 @@ class FundedCommands {
 
   [[nodiscard]] bool SubmitAndCopy(std::span<std::byte> command, const Origin& origin,
                                    std::int64_t received_ns);
-  void NoteCountdown(std::span<const std::byte> command, std::int64_t received_ns);
   [[nodiscard]] bool OnEvent(const PrivateEvent& event);
-  void OnOthersEvent(const PrivateEvent& event);
+  [[nodiscard]] bool IsRemembered(const Waiter& waiter) const;
   [[nodiscard]] std::shared_ptr<Waiter> WaiterOf(Copy& copy) const;
   void BeginWait(const std::shared_ptr<Waiter>& waiter);
   [[nodiscard]] std::shared_ptr<Waiter> FindOriginal(const Waiter& repeat) const;
@@ -102,8 +103,6 @@ class FundedCommands {
   bool is_stopped_ = false;
   CommandCopies<Attempt> sent_;
   std::map<std::int64_t, std::shared_ptr<Waiter>> waiting_;  // by first stamp
-  std::int64_t countdown_end_ns_ = 0;    // of the session's last CancelAllAfter; 0: none
-  std::int64_t cancelled_until_ns_ = 0;  // a countdown has ended the orders with an earlier stamp
 };
 
 }  // namespace lockstep

@@ -304,7 +304,7 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
   return SendResult::kDone;
 }
 
-WrittenCommand* SessionCommands::FindWaiting(RequestId& id) {
+WrittenCommand* SessionCommands::FindWaiting(const RequestId& id) {
   const auto command = std::ranges::find(commands_, id, &SentCommand::request_id);
   // An order must not follow its session's cancel on disconnect.
   return command == commands_.end() || session_.state() != Session::State::kActive ? nullptr

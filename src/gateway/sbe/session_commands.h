@@ -101,7 +101,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User,
  private:
   void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
   void OnReleased(std::span<std::byte> query, std::int64_t received_ns, bool may_serve) override;
-  [[nodiscard]] WrittenCommand* FindWaiting(RequestId& id) override;
+  [[nodiscard]] WrittenCommand* FindWaiting(const RequestId& id) override;
   void OnGivenUp(const PrivateEvent& rejection) override;
   void SubmitQuery(std::span<std::byte> message, std::int64_t received_ns);
   // Redirects a message that this node cannot serve.

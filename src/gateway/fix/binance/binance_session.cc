@@ -147,7 +147,7 @@ class OrderSession final : public PlainSession,
 
   [[nodiscard]] Intake OnRequest(const Message& message) override;
   void OnResolution(Resolution resolution, Table::Commands& requests) override;
-  [[nodiscard]] WrittenCommand* FindWaiting(RequestId& id) override;
+  [[nodiscard]] WrittenCommand* FindWaiting(const RequestId& id) override;
   void OnGivenUp(const PrivateEvent& rejection) override { OnPrivateEvent(rejection); }
 
   // Overwrites `command` if only the new order of an XCN remains.
@@ -276,13 +276,9 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
   return Intake::kTaken;
 }
 
-WrittenCommand* OrderSession::FindWaiting(RequestId& id) {
+WrittenCommand* OrderSession::FindWaiting(const RequestId& id) {
   const auto request = std::ranges::find(pending_, id.low, &PendingRequest::number);
-  if (request == pending_.end()) {
-    return nullptr;
-  }
-  request->number = id.low = next_id_.low++;  // the series may have left the old number behind
-  return &*request;
+  return request == pending_.end() ? nullptr : &*request;
 }
 
 void OrderSession::RefuseMessage(const Message& message, const ApiError& error) {
@@ -378,7 +374,8 @@ void OrderSession::OnPrivateEvent(const PrivateEvent& event) {
 
 PendingRequest* OrderSession::FindRequest(const PrivateEvent& event) {
   const RequestId id = RequestIdOfEvent(event.message());
-  if (id.high != next_id_.high) {
+  const bool has_waited = event.own && id.high == 0 && id.low != 0;
+  if (id.high != next_id_.high && !has_waited) {
     return nullptr;
   }
   if (answered_ == pending_.end() || answered_->number != id.low) {

@@ -5,14 +5,32 @@
 #include <cstdint>
 #include <ranges>
 #include <span>
+#include <vector>
 
 #include "base/limits.h"
 #include "gateway/fix/durable/session_note.h"
+#include "lockstep_sbe/CancelAll.h"
+#include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/FundsMissing.h"
+#include "lockstep_sbe/SessionStep.h"
+#include "protocol/entry.h"
 #include "protocol/sessions.h"
 #include "protocol/transfers.h"
 
 namespace lockstep::fix {
+namespace {
+
+// The requestIdHigh of a step is 0, or else the place of the shortfall that has delayed it.
+sbe::CommandHeader HeaderOfStep(std::span<std::byte> command) {
+  return Decode<sbe::SessionStep>(command).header();
+}
+
+bool IsMassCancel(const SessionStep& step) {
+  return step.kind == StepKind::EXECUTE &&
+         ReadMessageHeader(step.payload).template_id == sbe::CancelAll::sbeTemplateId();
+}
+
+}  // namespace
 
 void StepSubmitter::Submit(SessionStep step) {
   is_leaving_ = is_leaving_ || (step.kind == StepKind::CLOSE && step.number == 0);
@@ -76,6 +94,7 @@ bool StepSubmitter::WriteAndCopy(std::span<std::byte> command) {
   }
   Origin from = origin_;
   from.flags |= may_wait ? kCommandMayTransfer : std::uint16_t{0};
+  from.flags |= HeaderOfStep(command).requestIdHigh() != 0 ? kCommandHasWaited : std::uint16_t{0};
   if (!services_.Submit(command, from, sent_.NextStamp(services_.wall_ns))) {
     return false;
   }
@@ -99,7 +118,7 @@ bool StepSubmitter::OnEvent(const PrivateEvent& event) {
         wait_.emplace(services_.partition->shortfalls(), services_.wall_ns);
       }
       wait_->Ask(event.message(), services_.wall_ns);
-      TakeBackSent();
+      TakeBackSent(CommandPlace(event.position, event.command_index));
       return true;
     }
     wait_.reset();
@@ -112,13 +131,21 @@ bool StepSubmitter::OnEvent(const PrivateEvent& event) {
   return false;
 }
 
-void StepSubmitter::TakeBackSent() {
+void StepSubmitter::TakeBackSent(std::uint64_t shortfall_place) {
   taken_back_stamp_ = sent_.all().back().stamp;
   for (const auto& step : std::views::reverse(sent_.all())) {
     backlog_.push_front(step.bytes);
   }
   sent_.Clear();
   window_ = 1;
+  for (std::vector<std::byte>& command : backlog_) {
+    // The session's own mass cancel must not end the orders behind it. A marked step means that an
+    // earlier shortfall has marked the rest.
+    if (IsMassCancel(DecodeSessionStep(command)) || HeaderOfStep(command).requestIdHigh() != 0) {
+      break;
+    }
+    HeaderOfStep(command).requestIdHigh(shortfall_place);
+  }
 }
 
 }  // namespace lockstep::fix

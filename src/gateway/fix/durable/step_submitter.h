@@ -4,8 +4,9 @@
 // no input meanwhile, which keeps the backlog short.
 //
 // An order that lacks funds on this cluster waits here too. The engine does not count its step, and
-// so refuses all later ones. They are written again when the wait ends. After a failover, the client
-// resends the same messages, like any others that the log has not counted.
+// so refuses all later ones. They are written again when the wait ends, marked so that the engine
+// rejects the orders that a mass cancel or a countdown has ended meanwhile. After a failover, the
+// client resends the same messages, like any others that the log has not counted.
 //
 // Cost: no allocation unless a step waits. With several clusters, a copy of each step in flight.
 // Threads: the loop thread.
@@ -68,7 +69,7 @@ class StepSubmitter {
   [[nodiscard]] bool Write(std::span<std::byte> command);
   [[nodiscard]] bool WriteAndCopy(std::span<std::byte> command);
   [[nodiscard]] bool OnEvent(const PrivateEvent& event);
-  void TakeBackSent();
+  void TakeBackSent(std::uint64_t shortfall_place);
 
   Services& services_;
   Origin origin_;
