@@ -308,12 +308,14 @@ class FixBench {
 
   // Waits up to five seconds for history to store the previous run. Returns the time afterwards.
   std::int64_t AwaitIdleExchange() const {
+    // History idles for 250 ms before it stores its last batch.
+    constexpr std::int64_t kQuietNs = 350 * kNsPerMs;
     const auto used_seconds = [&] {
       return SumOf(CpuSecondsByThread(servers_.front().process->pid()));
     };
-    for (int look = 0; look < 50; ++look) {
+    for (int look = 0; look < 15; ++look) {
       const double before = used_seconds();
-      SleepNs(100 * kNsPerMs);
+      SleepNs(kQuietNs);
       if (used_seconds() - before < 0.015) {
         break;
       }
