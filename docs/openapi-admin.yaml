@@ -2033,7 +2033,7 @@ paths:
     post:
       summary: For a Coordinator; take over other clusters' terms, unless this cluster has newer ones
       parameters:
-        - {name: terms, in: query, required: true, description: 'Up to 200 terms, in the form of the list', schema: {type: string}}
+        - {name: terms, in: query, required: true, description: 'Up to 200 terms, in the form of the list; VOLUME and STATUS cannot be copied', schema: {type: string}}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'

@@ -101,7 +101,9 @@ def walk_accounts(call):
     assert [tier["tier"] for tier in call("GET", "fees")] == [1]
     call("PUT", "fees/tier", 400, tier=10, asset="USDT", volume=0)
     page = call("GET", "terms", **{"from": 0})
-    assert call("POST", "terms", terms=page["terms"])["rows"] > 1
+    terms = page["terms"].split(";")
+    assert call("POST", "terms", terms=";".join(term for term in terms if not term.startswith("STATUS")))["rows"] > 1
+    call("POST", "terms", 400, terms=next(term for term in terms if term.startswith("STATUS")))
     assert call("GET", "terms", revision=page["revision"])["terms"] == ""
     call("POST", "terms", 400, terms="FEES,7")
 
