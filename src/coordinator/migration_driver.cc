@@ -24,6 +24,8 @@ constexpr std::size_t kMaxRows = 150;  // a node accepts bodies of up to 64 KiB
 // there, so it is also frozen when the rounds stop getting shorter.
 constexpr std::size_t kFreezeThresholdRows = 200;
 constexpr int kMaxRounds = 20;
+// But never after a round of more rows than this: the pause would be about as long as that round.
+constexpr std::size_t kMaxRowsBeforeFreeze = 5'000;
 
 // The driver checks another Coordinator's progress every 100 ms.
 constexpr int kTicksBetweenPolls = 5;
@@ -272,6 +274,12 @@ void MigrationDriver::OnCopied(const JobPtr& job) {
     }
     const bool is_shorter = copied.count == 0 || job->count < copied.count;
     copied.count = job->count;
+    if (job->count > kMaxRowsBeforeFreeze) {
+      stall_reasons_[job->migration.symbol] =
+          is_shorter ? "" : "the market changes faster than it is copied";
+      return Copy(job);
+    }
+    stall_reasons_.erase(job->migration.symbol);
     if (job->count > kFreezeThresholdRows && is_shorter && ++copied.rounds < kMaxRounds) {
       return Copy(job);
     }
@@ -333,6 +341,10 @@ void MigrationDriver::ReadAll(const JobPtr& job, std::string_view what, std::uin
 void MigrationDriver::Send(const JobPtr& job, std::size_t max_left, const Next& next) {
   if (job->has_ended) {
     return;
+  }
+  if (const ListedMigration* const listed = map_.FindMigration(job->migration.symbol);
+      listed != nullptr && listed->is_aborted) {
+    return End(job);  // the next job undoes the copy
   }
   if (job->rows.size() <= max_left) {
     return next();

@@ -1,4 +1,4 @@
-// Places orders on BTCUSDT and ETHUSDT as fast as they are accepted, for test_postgres_example.py.
+// Places orders on BTCUSDT and ETHUSDT as fast as they are accepted, for order_flow.py.
 // About half of them trade. Prints the count after each hundred responses.
 // Each number on the standard input allows that many orders in all, and its end allows the rest.
 //

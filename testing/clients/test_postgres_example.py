@@ -6,7 +6,6 @@ import pathlib
 import re
 import shutil
 import subprocess
-import threading
 import time
 from decimal import Decimal
 
@@ -15,6 +14,7 @@ from clusters import Clusters
 from custody import NO_RATE_LIMITS
 from event_pages import applied_position, trade
 from exchange import LOCKSTEP, Exchange, wait_until
+from order_flow import OrderFlow
 from postgres import EXAMPLE, Postgres
 from rest import Rest
 
@@ -28,26 +28,6 @@ def database():
     running = Postgres()
     yield running
     running.stop()
-
-
-class OrderFlow:
-    def __init__(self, clusters, account):
-        keys = clusters.keys[account]
-        self.process = subprocess.Popen([pathlib.Path(LOCKSTEP).with_name("sdk_order_flow"), f"http://{clusters.coordinator}", keys["apiKey"], keys["apiSecret"],
-                                         str(ORDERS // 2)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        self.responses, self.failures = 0, collections.Counter()
-        self.reader = threading.Thread(target=self._read, daemon=True)
-        self.reader.start()
-
-    def allow(self, orders):
-        print(orders, file=self.process.stdin, flush=True)
-
-    def _read(self):
-        for line in map(str.strip, self.process.stdout):
-            if line.isdigit():
-                self.responses = int(line)
-            else:
-                self.failures[line] += 1
 
 
 def exchange_balances(address, keys, cluster):
@@ -96,7 +76,7 @@ def test_each_trade_arrives_once_while_everything_is_killed_and_a_symbol_migrate
                 clusters.admin("deposit", str(account), asset, "100000000", "--source", "7", "--number", str(2 * number + account), "--cluster", name)
         follow("A")
         follow("B")
-        flows += [OrderFlow(clusters, account) for account in ACCOUNTS]
+        flows += [OrderFlow(clusters, account, ORDERS // 2) for account in ACCOUNTS]
         for percent, fault in faults.items():
             for flow in flows:
                 flow.allow(ORDERS * percent // 200)

@@ -24,10 +24,9 @@ constexpr std::uint32_t kMapWaitMs = 2'000;
 std::string ProgressText(const ListedMigration& migration) {
   const std::string prefix = "migration " + std::to_string(migration.number) + ": ";
   if (migration.is_aborted) {
-    return prefix +
-           (migration.phase == MigrationPhase::kSettled ? "aborted, cluster "
-                                                        : "returns to cluster ") +
-           migration.from + " trades " + migration.symbol + " (" + migration.reason + ")";
+    return prefix + (migration.phase == MigrationPhase::kSettled ? "aborted" : "aborting") +
+           ", cluster " + migration.from + " trades " + migration.symbol + " (" + migration.reason +
+           ")";
   }
   switch (migration.phase) {
     case MigrationPhase::kMigrating:
