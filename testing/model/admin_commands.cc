@@ -286,7 +286,9 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
     if (accounts_.size() >= limits_.max_accounts) {
       return Reject(EXCHANGE_FULL);
     }
-    AddAccount(codec.targetAccount()).status = sbe::AccountStatus::DISABLED;
+    Account& added = AddAccount(codec.targetAccount());
+    added.status = sbe::AccountStatus::DISABLED;
+    added.has_dated_terms = rules_ >= 9;
     return events_.AccountDefinition(ResponseAddress(), codec.targetAccount(),
                                      sbe::AccountStatus::DISABLED);
   }
@@ -305,6 +307,7 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
     return Reject(INVALID_DEFINITION);
   }
   account->second.status = status;
+  account->second.has_dated_terms = rules_ >= 9;
   events_.AccountDefinition(ResponseAddress(), codec.targetAccount(), status);
 }
 

@@ -300,7 +300,7 @@ struct Account {
   std::uint32_t trade_group = 0;
   std::map<std::int64_t, Wide> traded;  // by day
   bool has_volume = false;              // a fill has ever counted toward its volume
-  bool has_dated_terms = false;         // an operator has set a term under rules 9
+  bool has_dated_terms = false;         // an operator has set a term or the status under rules 9
 
   [[nodiscard]] bool HasProfile() const {
     return own_fees.has_value() || futures_fees.has_value() || trade_group != 0 || has_volume ||

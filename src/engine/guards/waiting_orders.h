@@ -28,8 +28,9 @@ class WaitingOrders {
                                       SymbolSlot symbol, std::uint8_t side) const;
 
  private:
+  // A time of 0 means never.
   [[nodiscard]] bool IsRecent(std::int64_t time_ns) const {
-    return time_ns + kMemoryNs > state_.clock.now_ns;
+    return time_ns != 0 && time_ns + kMemoryNs > state_.clock.now_ns;
   }
 
   EngineState& state_;
