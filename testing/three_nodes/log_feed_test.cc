@@ -21,6 +21,10 @@ class LogFeedTest : public OperationsTest {
   void SetUp() override {
     MakeCluster({.cluster_settings = "log_term_mib = 1\nsegment_mib = 1\n"});
     StartCluster();
+    // A new cluster gets its id only while all members run, and serves no log without one.
+    for (int member = 0; member < kNodes; ++member) {
+      ASSERT_TRUE(Await([&] { return !LastStatus(member).cluster_id.empty(); }));
+    }
   }
 
   [[nodiscard]] LogFollower ReaderOf(const std::vector<int>& members) const {
@@ -38,13 +42,16 @@ class LogFeedTest : public OperationsTest {
     const auto add = [&hash, until](const LogEntry& entry) {
       hash += entry.position <= until ? HashOfEntry(entry.position, entry.time_ns, entry.bytes) : 0;
     };
+    std::string last_error;
     EXPECT_TRUE(Await([&] {
       if (const auto chunk = reader.Read(from)) {
         EXPECT_TRUE(chunk->Visit(add).ok());
         from = chunk->header().to;
+      } else {
+        last_error = chunk.error().message();
       }
       return from >= until;
-    }));
+    })) << last_error;
     return hash;
   }
 
@@ -70,7 +77,7 @@ TEST_F(LogFeedTest, AReaderGetsExactlyWhatTheNodesExecutedAcrossALeaderChange) {
   ASSERT_FALSE(trail.empty());
   LogFollower reader = ReaderOf({leader, survivor});
   for (const DigestAt& at : trail) {
-    EXPECT_EQ(1 + HashOfLog(reader, 0, at.position), at.log) << at.position;  // sums start at 1
+    ASSERT_EQ(1 + HashOfLog(reader, 0, at.position), at.log) << at.position;  // sums start at 1
   }
   EXPECT_FALSE(reader.Read(trail.front().position + 8)) << "no entry ends there";
   EXPECT_FALSE(LogFollower({reader.source()}, keys().maker, "trader").Read(0));
