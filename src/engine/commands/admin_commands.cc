@@ -1,5 +1,6 @@
 #include "engine/commands/admin_commands.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -24,13 +25,26 @@
 #include "engine/state/ledger.h"
 #include "engine/state/migration_table.h"
 #include "engine/state/symbol_table.h"
-#include "engine/terms/term_commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {
+namespace {
+
+// Records that an operator has just set the account's status, so that a Coordinator can spread it.
+void DateStatus(EngineState& state, AccountSlot account) {
+  if (state.rules() >= kRulesOfCommonTerms) {
+    ProfileLink link = state.profiles.Of(account).link;
+    std::int64_t& changed_ns = link.changed_ns[ProfileLink::kStatus];
+    changed_ns = std::max(state.clock.now_ns, changed_ns + 1);
+    link.status = state.accounts[account].status;
+    state.profiles.SetLink(account, link);
+  }
+}
+
+}  // namespace
 
 // ---- assets and symbols ----
 

@@ -22,7 +22,7 @@
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
 #include "engine/guards/held_countdowns.h"
-#include "engine/guards/waiting_orders.h"
+#include "engine/matching/waiting_orders.h"
 #include "engine/perpetual/perpetual_orders.h"
 #include "engine/state/current_command.h"
 #include "engine/state/deadline_heap.h"

@@ -8,8 +8,8 @@
 
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
-#include "engine/guards/waiting_orders.h"
 #include "engine/matching/matcher.h"
+#include "engine/matching/waiting_orders.h"
 #include "engine/memory/keyed_table.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"

@@ -124,16 +124,6 @@ void TermCommands::Store(AccountSlot account, const Term& term) {
 
 // ---- an operator's commands ----
 
-void DateStatus(EngineState& state, AccountSlot account) {
-  if (state.rules() >= kRulesOfCommonTerms) {
-    ProfileLink link = state.profiles.Of(account).link;
-    std::int64_t& changed_ns = link.changed_ns[ProfileLink::kStatus];
-    changed_ns = std::max(state.clock.now_ns, changed_ns + 1);
-    link.status = state.accounts[account].status;
-    state.profiles.SetLink(account, link);
-  }
-}
-
 RejectReason TermCommands::SetAccountTerms(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::SetAccountTerms>(command);
   const std::uint64_t id = codec.targetAccount();

@@ -62,7 +62,4 @@ class TermCommands {
   const Reporter reporter_;
 };
 
-// Records that an operator has just set the account's status, so that a Coordinator can spread it.
-void DateStatus(EngineState& state, AccountSlot account);
-
 }  // namespace lockstep

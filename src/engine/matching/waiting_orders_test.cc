@@ -1,5 +1,5 @@
 // A mass cancel also ends the orders that wait for funds outside the engine.
-#include "engine/guards/waiting_orders.h"
+#include "engine/matching/waiting_orders.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/guards/waiting_orders.h"
+#include "engine/matching/waiting_orders.h"
 
 #include "engine/memory/hash.h"
 #include "engine/memory/keyed_table.h"
