@@ -3,6 +3,10 @@
 # GCC 12 reports many inlined `"literal" + std::string` expressions as out-of-bounds copies.
 # AddressSanitizer shows that these are false positives, so the warnings are disabled.
 set(LOCKSTEP_WRONG_WARNINGS -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # Clang 19 reports a deprecated call inside libstdc++ 12's stable_sort. GCC checks our own calls.
+  list(APPEND LOCKSTEP_WRONG_WARNINGS -Wno-deprecated-declarations)
+endif()
 add_library(lockstep_options INTERFACE)
 target_compile_options(lockstep_options INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow ${LOCKSTEP_WRONG_WARNINGS} $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>)
