@@ -12,6 +12,8 @@
 #include <cstdint>
 #include <span>
 
+#include "protocol/last_values.h"
+
 namespace lockstep {
 
 class EventCounts {
@@ -31,8 +33,8 @@ class EventCounts {
     kFeeLoss,      // fills on which the fee account lost in any asset
   };
   static constexpr std::size_t kKinds = 12;
-  // The number of RejectReason values. Values unknown to this build count as the last one.
-  static constexpr std::size_t kReasons = 96;
+  // The RejectReason values, and one more for all values that this build does not know.
+  static constexpr std::size_t kReasons = kLastRejectReason + 2;
 
   // Counts one event with its message header; ignores kinds that are not counted.
   void Count(std::uint16_t template_id, std::span<const std::byte> message);
