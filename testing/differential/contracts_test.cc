@@ -3,6 +3,7 @@
 // or due for a margin check.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <iostream>
 #include <map>
 #include <memory>
@@ -84,8 +85,9 @@ std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right, 
 }
 
 TEST(ContractDifferentialTest, EngineAndModelAgreeAtAnyScale) {
-  const std::uint64_t commands =
-      FromEnvironment("LOCKSTEP_DIFFERENTIAL_COMMANDS", kContractCommands / 4);
+  // One market alone may never reach a funding.
+  const std::uint64_t commands = FromEnvironment(
+      "LOCKSTEP_DIFFERENTIAL_COMMANDS", std::max(kContractCommands / 4, 4 * kStepsPerMarket));
   RuleCounts counts;
   std::uint64_t seed = FromEnvironment("LOCKSTEP_DIFFERENTIAL_SEED", 1);
   for (std::uint64_t done = 0; done < commands; ++seed, done += kStepsPerMarket) {
