@@ -20,12 +20,11 @@ constexpr int kTicksAfterFailure = 25;
 constexpr int kTicksForEdges = 6;
 constexpr std::size_t kMaxRows = 150;  // a node accepts bodies of up to 64 KiB
 
-// The symbol is frozen once a round copies no more than this many rows. A busy market may never get
-// there, so it is also frozen when the rounds stop getting shorter.
-constexpr std::size_t kFreezeThresholdRows = 200;
+// The pause lasts about as long as the round before it. So the symbol is always frozen after a
+// short round, and never after a long one. In between, it is frozen when the rounds stop shrinking.
+constexpr std::size_t kShortRoundRows = 200;
+constexpr std::size_t kLongRoundRows = 5'000;
 constexpr int kMaxRounds = 20;
-// But never after a round of more rows than this: the pause would be about as long as that round.
-constexpr std::size_t kMaxRowsBeforeFreeze = 5'000;
 
 // The driver checks another Coordinator's progress every 100 ms.
 constexpr int kTicksBetweenPolls = 5;
@@ -274,13 +273,10 @@ void MigrationDriver::OnCopied(const JobPtr& job) {
     }
     const bool is_shorter = copied.count == 0 || job->count < copied.count;
     copied.count = job->count;
-    if (job->count > kMaxRowsBeforeFreeze) {
-      stall_reasons_[job->migration.symbol] =
-          is_shorter ? "" : "the market changes faster than it is copied";
-      return Copy(job);
-    }
-    stall_reasons_.erase(job->migration.symbol);
-    if (job->count > kFreezeThresholdRows && is_shorter && ++copied.rounds < kMaxRounds) {
+    const bool is_long = job->count > kLongRoundRows;
+    stall_reasons_[job->migration.symbol] =
+        is_long && !is_shorter ? "the market changes faster than it is copied" : "";
+    if (is_long || (job->count > kShortRoundRows && is_shorter && ++copied.rounds < kMaxRounds)) {
       return Copy(job);
     }
     RunStep(job, job->migration.from, "EXPORT_SYMBOL",
