@@ -127,9 +127,13 @@ TEST_F(AuthClusterTest, NoWrittenFileContainsASecret) {
   }
   EXPECT_THAT(search.FindIn(directory(), {"/dev-keys.json"}), IsEmpty());
   EXPECT_GT(search.counts().files, 30U);
-  // An entry is a block of rows, so their number depends on when history writes its batches.
-  EXPECT_GT(search.counts().rocksdb_entries, 0U);
   EXPECT_GT(search.counts().sqlite_values, 10U);
+  // Each node's history is searched. Its number of entries depends on when it writes its batches.
+  for (int member = 0; member < kNodes; ++member) {
+    testing_support::SecretSearch of_node;
+    static_cast<void>(of_node.FindIn(directory() + "/node" + std::to_string(member)));
+    EXPECT_GT(of_node.counts().rocksdb_entries, 0U) << member;
+  }
 }
 
 }  // namespace
