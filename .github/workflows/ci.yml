@@ -37,6 +37,10 @@ jobs:
           path: ~/.cache
           key: ${{ matrix.name }}-${{ github.sha }}
           restore-keys: ${{ matrix.name }}-
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
       - run: ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4
@@ -45,7 +49,7 @@ jobs:
           path: build/logs
 
   package:
-    if: github.ref_type == 'tag'
+    if: github.event_name == 'push'
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
@@ -56,9 +60,10 @@ jobs:
       - name: Install git
         run: apt-get update -qq && apt-get install -y -qq --no-install-recommends git ca-certificates
       - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Check that the tag names this version
+        if: github.ref_type == 'tag'
         run: |
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
           grep -F "project(lockstep VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -76,6 +81,7 @@ jobs:
             build/package/SHA256SUMS
 
   publish:
+    if: github.ref_type == 'tag'
     needs: [ci, package]
     runs-on: ubuntu-latest
     permissions:

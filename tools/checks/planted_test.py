@@ -102,6 +102,20 @@ class Sources(Gate):
                 self.write("b.txt", f"path = {planted}\n")
                 self.fires("b.txt:1", self.check("portable.py"), self.root)
 
+    def test_old_glibc(self):
+        check = (self.check("old_glibc.py"), os.path.join(self.root, "sysroot"), self.root)
+        self.write("sysroot/usr/include/unistd.h", "int getpid(void);\n")
+        self.write("sysroot/usr/include/sys/mman.h", "#define MAP_SHARED 1\n")
+        self.write("src/base/numbers.h", "#include <sys/mman.h>\n#ifndef MAP_HUGETLB\n#define MAP_HUGETLB 0x40000\n#endif\n")
+        good = '#include <unistd.h>\n#include "base/numbers.h"\nint a = getpid() + b.gettid() + MAP_SHARED + MAP_HUGETLB;  // gettid()\n'
+        self.write("src/base/a.cc", good)
+        self.write("src/base/a_test.cc", "int a = gettid();\n")
+        self.passes(*check)
+        for planted, expected in {"int c = gettid();": "gettid", "int c = MAP_POPULATE;": "MAP_POPULATE", "#include <sys/pidfd.h>": "<sys/pidfd.h>"}.items():
+            with self.subTest(planted=planted):
+                self.write("src/base/a.cc", good + planted + "\n")
+                self.fires(f"src/base/a.cc:4: the archive's system headers lack {expected}", *check)
+
     def test_one_definition(self):
         self.write("src/base/a.h", "namespace lockstep {\nstruct Row {\n};\n}\n")
         self.write("src/base/b.cc", "namespace lockstep {\nnamespace {\nstruct Row {\n};\n}  // namespace\nclass Row;\n}\n")

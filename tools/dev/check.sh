@@ -31,6 +31,15 @@ check_structure() {
   done
 }
 
+check_archive() {
+  local home=$PWD/build/programs/sysroot
+  if [ "$(uname -m)" = x86_64 ] && provide_archive_headers "$home"; then
+    stage old-glibc tools/checks/old_glibc.py "$home/x86_64-conda-linux-gnu/sysroot"
+  else
+    skip_stage old-glibc "the archive's headers come from conda-forge, for x86-64: put micromamba, mamba or conda on the PATH"
+  fi
+}
+
 check_planted() {
   stage planted python3 tools/checks/planted_test.py
   stage test-runner python3 tools/test_runner/runner_test.py
@@ -78,4 +87,4 @@ check_tidy() {
 setup check
 [ $# -gt 0 ] || start_early_lint
 say "checking"
-run_chosen check "format shell web python structure site planted objects released tidy" "$@"
+run_chosen check "format shell web python structure site archive planted objects released tidy" "$@"

@@ -1,6 +1,7 @@
 #include "base/threads/event_ring.h"
 
 #include <sched.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -36,7 +37,10 @@ bool IsThreadBusy(int thread_id) {
 
 }  // namespace
 
-void EventRing::Reader::RecordThread() { thread_id_.store(gettid(), std::memory_order_relaxed); }
+void EventRing::Reader::RecordThread() {
+  // The release archive's glibc 2.28 has no gettid().
+  thread_id_.store(static_cast<int>(syscall(SYS_gettid)), std::memory_order_relaxed);
+}
 
 EventRing::EventRing(std::size_t capacity_bytes, std::int64_t stall_limit_ns,
                      std::function<void()> on_stall)

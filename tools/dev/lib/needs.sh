@@ -117,6 +117,18 @@ provide_postgres() {
     say "PostgreSQL could not be installed, so the test of its example is skipped"
 }
 
+# The system headers with which the release archive is built, for tools/checks/old_glibc.py. Returns 1 without a conda tool.
+provide_archive_headers() {  # folder
+  local tool sysroot
+  tool=$(conda_tool) || return 1
+  sysroot=$(sed -n 's/^ *- \(sysroot_linux-64\) */\1/p' environment-archive.yml)
+  [ "$(cat "$1/installed" 2>/dev/null)" != "$sysroot" ] || return 0
+  say "installing from conda-forge into $1: $sysroot, 270 MB on disk"
+  rm -rf "$1"
+  quietly sysroot "$tool" create --yes --prefix "$1" --override-channels --channel conda-forge "$sysroot" || fail "$sysroot could not be installed: is conda-forge reachable?"
+  echo "$sysroot" >"$1/installed"
+}
+
 download_jars() {
   say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
   # Java's optimising compiler only costs time in so short a run.
