@@ -45,6 +45,11 @@ def minutes(seconds: float) -> str:
     return f"{int(seconds) // 60} min {int(seconds) % 60} s" if seconds >= 60 else f"{seconds:.0f} s"
 
 
+def time_left(seconds: float) -> str:
+    """The estimate runs out if the last jobs take longer than expected."""
+    return f"about {minutes(seconds)} left" if seconds >= 1 else "waiting for the last tests"
+
+
 def print_failure(run: Run) -> None:
     print("\033[K" * sys.stdout.isatty() + f"== FAILED: {run.job.name} (exit code {run.exit_code}); {run.log.relative_to(ROOT)}")
     for line in run.log.read_text(errors="replace").splitlines()[-FAILURE_TAIL_LINES:]:
@@ -73,7 +78,7 @@ def run_all(jobs: list[Job], logs: Path, durations: Durations) -> Results:
                 done = work_done + sum(min(seconds, expected[id(job)]) for job, seconds in scheduler.running())
                 # Estimate the rate from the worker count at first, and from measured progress once there is enough of it.
                 rate = done / (now - started) if done > work / 4 else sum(lane_widths().values())
-                print(f"   {100 * done / work:3.0f} %, about {minutes((work - done) / rate)} left: {total.count()}", end=end)
+                print(f"   {100 * done / work:3.0f} %, {time_left((work - done) / rate)}: {total.count()}", end=end)
     durations.save()
     print("\033[K" * sys.stdout.isatty() + f"   tested in {minutes(time.monotonic() - started)}")
     return total

@@ -1,13 +1,14 @@
 """The runner must never report a failed run as passed. `./dev check planted` runs these tests."""
 
 import pathlib
+import subprocess
 import tempfile
 import time
 import unittest
 from fnmatch import fnmatchcase
 
 from jobs import Job, Lane, join_shared_suites, script_files, script_jobs
-from main import ROOT
+from main import ROOT, time_left
 from results import Results, results_of
 from scheduler import Scheduler
 from selection import executable_of, select, tests_in
@@ -59,6 +60,18 @@ class Verdicts(unittest.TestCase):
             except OSError:
                 return
             self.assertLess(time.monotonic(), deadline)
+
+
+class Progress(unittest.TestCase):
+    def test_the_time_left_is_never_zero_or_negative(self):
+        self.assertEqual([time_left(seconds) for seconds in (-1e-13, 0, 0.4, 1, 75)],
+                         ["waiting for the last tests"] * 3 + ["about 1 s left", "about 1 min 15 s left"])
+
+    def test_a_build_shows_no_time_left_below_ten_seconds(self):
+        # Each line seems to arrive 20 s after the one before.
+        script = """source tools/dev/lib/common.sh; read() { SECONDS=$((SECONDS + 20)); builtin read "$@"; }; progress runner-test"""
+        shown = subprocess.run(["bash", "-c", script], cwd=ROOT, input="[1/1000]\n[999/1000]\n[1000/1000]\n", capture_output=True, text=True, check=True)
+        self.assertEqual(shown.stdout.splitlines()[1:], ["    99 %, about 10 s left"])
 
 
 class Scripts(unittest.TestCase):

@@ -29,10 +29,10 @@ progress() {  # log-name
     printf '%s\n' "$line" >&3
     [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]] || continue
     finished=${BASH_REMATCH[1]} total=${BASH_REMATCH[2]}
-    if [ "$finished" -gt 0 ] && [ $((SECONDS - shown)) -ge "$pause" ]; then
+    if [ "$finished" -gt 0 ] && [ "$finished" -lt "$total" ] && [ $((SECONDS - shown)) -ge "$pause" ]; then
       shown=$SECONDS
       left=$(((SECONDS - started) * (total - finished) / finished))
-      printf "   %3d %%, about %s left$end" $((100 * finished / total)) "$(duration $(((left + 9) / 10 * 10)))"
+      printf "   %3d %%, about %s left$end" $((100 * finished / total)) "$(duration $((left / 10 * 10 + 10)))"
     fi
   done 3>"build/logs/$1.log"
   [ ! -t 1 ] || printf '\033[K'
