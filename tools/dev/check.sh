@@ -51,14 +51,17 @@ check_objects() {
 }
 
 check_released() {
-  local released sdk=$PWD/build/release/installed-sdk
+  local released component sdk=$PWD/build/release/installed-sdk
   released=$(shared_directory)/released
   if [ ! -d "$released" ]; then
     skip_stage released "$released (the data and interfaces of earlier releases) does not exist"
     return
   fi
-  compile release programs lockstep_class_archive lockstep_sdk
-  quietly install-sdk cmake --install build/release --component sdk --prefix "$sdk"
+  compile release programs lockstep_class_archive lockstep_sdk lockstep_engine_shared
+  rm -rf "$sdk"
+  for component in sdk engine; do
+    quietly "install-$component" cmake --install build/release --component "$component" --prefix "$sdk"
+  done
   stage released-data "$released/check_data.py" build/release/lockstep
   stage released-interface "$released/check_interface.py" build/release/lockstep . --sdk "$sdk"
 }
