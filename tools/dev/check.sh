@@ -66,28 +66,13 @@ check_released() {
   stage released-interface "$released/check_interface.py" build/release/lockstep . --sdk "$sdk"
 }
 
-# The other checks use one core at most, so the linter fills its cache on the idle cores meanwhile.
-start_early_lint() {
-  prepare_lint
-  set -m  # its own process group
-  with_huge_pages nice -n 19 tools/checks/tidy.py >/dev/null 2>&1 &
-  early_lint=$!
-  set +m
-  disown
-  trap stop_early_lint EXIT
-}
-
-stop_early_lint() {
-  [ -z "${early_lint:-}" ] || kill -- "-$early_lint" 2>/dev/null || true
-  early_lint=
-}
-
 check_tidy() {
   stop_early_lint
   lint tidy
 }
 
 setup check
+# The other checks use one core at most.
 [ $# -gt 0 ] || start_early_lint
 say "checking"
 run_chosen check "format shell web python structure site archive planted objects released tidy" "$@"

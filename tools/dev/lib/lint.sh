@@ -20,3 +20,19 @@ lint() {  # stage-name option…
   with_huge_pages tools/checks/tidy.py --progress "${@:2}" 2>&1 | progress "$1" || outcome=$?
   stage "$1" replay_outcome "build/logs/$1.log" "$outcome"
 }
+
+# Fills the linter's cache in the background, on cores that nothing else wants. `lint` later reports any finding or failure.
+start_early_lint() {
+  (setup check && prepare_lint) || return 0
+  set -m  # its own process group
+  with_huge_pages chrt --idle 0 tools/checks/tidy.py >/dev/null 2>&1 &
+  early_lint=$!
+  set +m
+  disown
+  trap stop_early_lint EXIT
+}
+
+stop_early_lint() {
+  [ -z "${early_lint:-}" ] || kill -- "-$early_lint" 2>/dev/null || true
+  early_lint=
+}
