@@ -6,6 +6,8 @@ source tools/dev/lib/lint.sh
 
 rounds=${SOAK_ROUNDS:-200}
 
+soak_tests() { counted_stage tests ./dev test soak; }
+
 soak_simulation() {
   compile release simulation_test
   LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.RandomRuns:Simulation.FixSessionsLoseNothing
@@ -152,4 +154,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "tests simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"

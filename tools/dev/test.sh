@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# ./dev test [all|rest|NAME…]: builds once, then runs the tests in all languages. tools/test_runner/tiers.py has the tiers.
+# ./dev test [all|rest|soak|NAME…]: builds once, then runs the tests in all languages. tools/test_runner/tiers.py has the tiers.
 source tools/dev/lib/compile.sh
 source tools/dev/lib/clients.sh
 
 [ $# -gt 0 ] || set -- quick
-[[ $1 != all && $1 != rest ]] || need_disk 6
+[[ $1 != all && $1 != rest && $1 != soak ]] || need_disk 6
 setup test
 chosen=$(python3 tools/test_runner/main.py --needs "$@")
 ! grep -qx programs <<<"$chosen" || setup test-all
@@ -15,7 +15,7 @@ mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 ! grep -q /test_ports <<<"$chosen" || targets+=(sdk_driver)
 ! grep -q test_market_makers <<<"$chosen" || targets+=(sdk_market_maker)
 ! grep -qE "test_postgres_example|test_busy_migration" <<<"$chosen" || targets+=(sdk_order_flow)
-[[ $1 != all && $1 != rest ]] || targets=(all)
+[[ $1 != all && $1 != rest && $1 != soak ]] || targets=(all)
 ! grep -q test_engine_library <<<"$chosen" || targets+=(lockstep_engine_shared)
 if grep -q / <<<"$chosen"; then
   quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"

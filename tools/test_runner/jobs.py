@@ -8,6 +8,8 @@ from dataclasses import dataclass, field, replace
 from enum import Enum
 from pathlib import Path
 
+from tiers import Tier, suite_of
+
 TIMEOUT_S = 1800
 PYTEST_JOBS_PER_WORKER = 3
 BROWSERS = ("chromium-headless-shell", "chromium")
@@ -76,7 +78,17 @@ def needs_browser(file: Path) -> bool:
     return bool(re.search(r'from "\./browser\.ts"|^from browser import', file.read_text(), re.MULTILINE))
 
 
-def script_job(root: Path, files: list[Path], reports: Path) -> Job:
+def pytest_arguments(file: Path, tier: Tier | None) -> list[str]:
+    """Selects the file's tests of the tier, or all of them."""
+    suite = suite_of(file.name)
+    if tier is None:
+        return [str(file)]
+    if tier is suite.tier:
+        return [str(file), *(f"--deselect={file.name}::{test}" for test in suite.exceptions)]
+    return [f"{file}::{test}" for test in suite.exceptions]
+
+
+def script_job(root: Path, files: list[Path], reports: Path, tier: Tier | None) -> Job:
     """If there are several files, they must all be pytest files in the same lane."""
     file, lane = files[0], lane_of(files[0])
     name = file.name + (f" and {len(files) - 1} more" if len(files) > 1 else "")
@@ -84,7 +96,8 @@ def script_job(root: Path, files: list[Path], reports: Path) -> Job:
     node_options = ["--test", "--test-force-exit", "--test-reporter=junit", f"--test-reporter-destination={report}",
                     "--test-reporter=spec", "--test-reporter-destination=stdout"]
     if file.suffix == ".py":
-        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "--junitxml", str(report), *map(str, files)]
+        chosen = [argument for one in files for argument in pytest_arguments(one, tier)]
+        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "--junitxml", str(report), *chosen]
         job = Job("clients", name, command, root, lane, report=report, file_count=len(files))
     elif file.suffix == ".mjs":
         job = Job("clients", name, ["node", *node_options, file.name], root / "build/clients/node", lane, report=report)
@@ -96,7 +109,7 @@ def script_job(root: Path, files: list[Path], reports: Path) -> Job:
     return job
 
 
-def script_jobs(root: Path, files: list[Path], reports: Path, widths: dict[Lane, int]) -> list[Job]:
+def script_jobs(root: Path, files: list[Path], reports: Path, widths: dict[Lane, int], tier: Tier | None = None) -> list[Job]:
     """Pytest takes two seconds to import the clients, so its files are grouped into just enough processes to keep each lane busy."""
     shared = [file for file in files if file.suffix == ".py" and not needs_browser(file) and not file.name.startswith(RUN_ALONE)]
     groups = [[file] for file in files if file not in shared]
@@ -104,4 +117,4 @@ def script_jobs(root: Path, files: list[Path], reports: Path, widths: dict[Lane,
         of_lane = [file for file in shared if lane_of(file) is lane]
         count = min(len(of_lane), PYTEST_JOBS_PER_WORKER * width)
         groups += [of_lane[first::count] for first in range(count)]
-    return [script_job(root, group, reports) for group in groups]
+    return [script_job(root, group, reports, tier) for group in groups]

@@ -103,14 +103,16 @@ def main() -> int:
     shutil.rmtree(logs, ignore_errors=True)
     logs.mkdir(parents=True)
     jobs = join_shared_suites([job for job in ctest_jobs(build, set(selection.executables)) if selection.contains(job)])
-    jobs += script_jobs(ROOT, selection.scripts, logs, lane_widths())
+    jobs += script_jobs(ROOT, selection.scripts, logs, lane_widths(), selection.tier)
     total = run_all(jobs, logs, Durations(build / "test-durations.json"))
     total.failed += [f"{name} has no test to run" for name in selection.executables if not any(job.suite == name for job in jobs)]
     for line in [*total.skip_report(), *(f"failed: {name}" for name in total.failed)]:
         print(f"   {line}")
     if selection.tier is Tier.QUICK:
         print("   Not run: more clusters, faults, the JVM's and etcd's tests, third-party clients, the web UI, and the long random runs.")
-        print("   `./dev test rest` runs those, and `./dev test all` runs everything.")
+        print("   `./dev test rest` runs those that CI runs, and `./dev test all` runs everything.")
+    elif selection.tier is Tier.REST:
+        print("   Not run: most tests of clusters. `./dev test soak` runs those.")
     print(total.count())
     return 1 if total.failed else 0
 

@@ -1,18 +1,28 @@
 """The runner must never report a failed run as passed. `./dev check planted` runs these tests."""
 
 import pathlib
+import re
 import subprocess
 import tempfile
 import time
 import unittest
 from fnmatch import fnmatchcase
 
-from jobs import Job, Lane, join_shared_suites, script_files, script_jobs
+from guarantees import GUARANTEES
+from jobs import Job, Lane, join_shared_suites, pytest_arguments, script_files, script_jobs
 from main import ROOT, time_left
 from results import Results, results_of
 from scheduler import Scheduler
 from selection import executable_of, select, tests_in
-from tiers import SUITES, Tier, suite_of
+from tiers import SCRIPTS, SUITES, Tier, suite_of
+
+
+def tests_of(suite):
+    """The tests of an executable or a pytest file."""
+    if suite.endswith(".py"):
+        return re.findall(r"^(?:async )?def (test_\w+)", (ROOT / "testing/clients" / suite).read_text(), re.MULTILINE)
+    sources = [*ROOT.glob("src/**/*_test.cc"), *ROOT.glob("testing/*/*_test.cc")]
+    return [test for source in sources if executable_of(ROOT, source) == suite for test in tests_in(source)]
 
 
 class Verdicts(unittest.TestCase):
@@ -85,21 +95,42 @@ class Scripts(unittest.TestCase):
 
 class Tiers(unittest.TestCase):
     def test_every_test_is_in_exactly_one_tier(self):
-        everything, quick, rest = (select(ROOT, [name]) for name in ("all", "quick", "rest"))
-        self.assertEqual((quick.scripts, rest.scripts), ([], everything.scripts))
+        everything, quick, rest, soak = (select(ROOT, [name]) for name in ("all", "quick", "rest", "soak"))
+        self.assertEqual((quick.scripts, {*rest.scripts, *soak.scripts}), ([], set(everything.scripts)))
         for source in [*ROOT.glob("src/**/*_test.cc"), *ROOT.glob("testing/*/*_test.cc")]:
             for test in tests_in(source):
                 job = Job(executable_of(ROOT, source), test, [], ROOT, Lane.COMPUTE)
-                self.assertEqual(sum(job.suite in tier.executables and tier.contains(job) for tier in (quick, rest)), 1, test)
+                self.assertEqual(sum(job.suite in tier.executables and tier.contains(job) for tier in (quick, rest, soak)), 1, test)
+
+    def test_a_pytest_file_is_divided_between_its_tiers(self):
+        file, test = ROOT / "testing/clients/test_failover.py", "test_orders_survive_leader_kills"
+        self.assertEqual([pytest_arguments(file, tier) for tier in (None, Tier.REST, Tier.SOAK)],
+                         [[str(file)], [f"{file}::{test}"], [str(file), f"--deselect=test_failover.py::{test}"]])
+
+    def test_each_exception_of_a_pytest_file_names_one_function(self):
+        """Pytest deselects every test whose name starts with the given one."""
+        for file, suite in SCRIPTS.items():
+            tests = tests_of(file)
+            for exception in suite.exceptions:
+                self.assertEqual([test for test in tests if test.startswith(exception)], [exception])
+
+    def test_ci_runs_a_test_of_each_guarantee(self):
+        section = (ROOT / "README.md").read_text().split("\n## Guarantees\n")[1].split("\n## ")[0]
+        stated = re.findall(r"^- \*\*(.+)", section, re.MULTILINE)
+        self.assertEqual([next((start for start in GUARANTEES if line.startswith(start)), line) for line in stated], list(GUARANTEES))
+        for start, tests in GUARANTEES.items():
+            self.assertTrue(tests, start)
+            for suite, test in map(str.split, tests):
+                self.assertIn(test, tests_of(suite))
+                self.assertIsNot(suite_of(suite).tier_of(test), Tier.SOAK, test)
 
     def test_the_table_lists_every_folder_of_testing_and_nothing_that_is_gone(self):
         self.assertLessEqual({executable_of(ROOT, source) for source in ROOT.glob("testing/*/*_test.cc")}, set(SUITES))
         self.assertLessEqual(set(SUITES), set(select(ROOT, ["all"]).executables))
-        sources = [*ROOT.glob("src/**/*_test.cc"), *ROOT.glob("testing/*/*_test.cc")]
         for name, suite in SUITES.items():
-            tests = [test for source in sources if executable_of(ROOT, source) == name for test in tests_in(source)] + [f"{name}.2_loops"]
+            tests = [*tests_of(name), f"{name}.2_loops"] if suite.exceptions else []
             for pattern in suite.exceptions:
-                self.assertTrue(any(fnmatchcase(test, pattern) for test in tests), pattern)
+                self.assertTrue(any(fnmatchcase(test, pattern.split("/")[0]) for test in tests), pattern)  # a parameter follows the /
 
     def test_only_tests_outside_the_quick_tier_get_other_programs(self):
         self.assertEqual([select(ROOT, [name]).needs_other_programs() for name in ("quick", "src/base", "src/etcd", "all")], [False, False, True, True])

@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 
 from jobs import Job, script_files
-from tiers import Tier, suite_of
+from tiers import Tier, quick, suite_of
 
 GTEST = re.compile(r"^TEST(?:_F|_P)?\(\s*(\w+),\s*(\w+)\)", re.MULTILINE)
 LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)", re.MULTILINE)
@@ -20,7 +20,7 @@ class Selection:
 
     def needs_other_programs(self) -> bool:
         """Whether a selected test may start a program that the demo does not need."""
-        return self.tier is not Tier.QUICK and (bool(self.scripts) or any(suite_of(name).has(Tier.REST) for name in self.executables))
+        return self.tier is not Tier.QUICK and (bool(self.scripts) or any(suite_of(name) != quick() for name in self.executables))
 
     def contains(self, job: Job) -> bool:
         if self.tier is not None:
@@ -57,7 +57,7 @@ def select(root: Path, names: list[str]) -> Selection:
     if tier := next((tier for tier in Tier if tier.value in names), None):
         if len(names) > 1:
             raise LookupError(f"'{tier.value}' is a whole tier of tests, and cannot be combined with other names")
-        return Selection({name: set() for name in executables if suite_of(name).has(tier)}, scripts if tier is Tier.REST else [], tier)
+        return Selection({name: set() for name in executables if suite_of(name).has(tier)}, [file for file in scripts if suite_of(file.name).has(tier)], tier)
     selection, whole = Selection(), set()
     for name in names:
         path = root / {"clients": "testing/clients", "pages": "web/test"}.get(name, name)

@@ -1,6 +1,8 @@
-"""Which tests `./dev test` runs. `./dev test rest` runs all others, and `./dev test all` both.
+"""The tier of each test. `./dev test` runs the quick tier, `./dev test TIER` another one, and `./dev test all` all three.
 
-A quick test needs nothing but the compiler, GoogleTest and what the demo needs: no browser, third-party client, other server or namespace."""
+quick  needs nothing but the compiler, GoogleTest and what the demo needs: no browser, third-party client, other server or namespace.
+rest   is what else CI runs. It has a test on real nodes for each guarantee of the README (guarantees.py), and the upgrades from released programs.
+soak   has the other tests that start clusters, for which CI has no time."""
 
 from dataclasses import dataclass
 from enum import Enum
@@ -10,31 +12,41 @@ from fnmatch import fnmatchcase
 class Tier(Enum):
     QUICK = "quick"
     REST = "rest"
+    SOAK = "soak"
 
 
 @dataclass(frozen=True)
 class Suite:
+    """An executable or a script file. An exception is a pattern of `Suite.Test` in an executable, and a function's whole name in a pytest file."""
+
     tier: Tier
-    exceptions: tuple[str, ...] = ()  # patterns of the tests that are in the other tier
+    exceptions: tuple[str, ...]
+    tier_of_exceptions: Tier
 
     def tier_of(self, test: str) -> Tier:
-        if any(fnmatchcase(test, pattern) for pattern in self.exceptions):
-            return Tier.REST if self.tier is Tier.QUICK else Tier.QUICK
-        return self.tier
+        return self.tier_of_exceptions if any(fnmatchcase(test, pattern) for pattern in self.exceptions) else self.tier
 
     def has(self, tier: Tier) -> bool:
-        return self.tier is tier or bool(self.exceptions)
+        return self.tier is tier or (bool(self.exceptions) and self.tier_of_exceptions is tier)
 
 
-def quick(*but: str) -> Suite:
-    return Suite(Tier.QUICK, but)
+def quick(*but_rest: str) -> Suite:
+    return Suite(Tier.QUICK, but_rest, Tier.REST)
 
 
-def rest(*but: str) -> Suite:
-    return Suite(Tier.REST, but)
+def rest(*but_quick: str) -> Suite:
+    return Suite(Tier.REST, but_quick, Tier.QUICK)
 
 
-# An executable of src/ that is not listed is quick. Every folder of testing/ must be listed. The clients and the pages are in the rest.
+def soak(*but_rest: str) -> Suite:
+    return Suite(Tier.SOAK, but_rest, Tier.REST)
+
+
+def rest_but_soak(*tests: str) -> Suite:
+    return Suite(Tier.REST, tests, Tier.SOAK)
+
+
+# An executable of src/ that is not listed is quick. Every folder of testing/ must be listed.
 SUITES = {
     # Full disks are mounted in a namespace, and failing system calls come from strace.
     "audit_test": quick("*.FullDiskRejects*", "*.OutcomeIsRetriedUntilSpaceIsFree"),
@@ -56,7 +68,8 @@ SUITES = {
     "contracts_test": rest(),
     "deploy_test": rest(),
     "fairness_test": rest(),
-    "faults_test": rest(),
+    "faults_test": soak("DamageTest.RecoversFromDamagedAeronFiles", "DataLossTest.NodeThatLostPowerDoesNotVote", "DataLossTest.NodeWithAnEmptyDiskDoesNotVote",
+                        "PowerTest.WithFileSyncNothingIsLostAndAMajorityIsEnough", "*MixedFaultsTest.NothingIsLost/1", "UpgradedDataLossTest.*"),
     "history_recording_test": rest(),
     "hostile_test": rest(),
     "market_feed_test": rest(),
@@ -67,11 +80,44 @@ SUITES = {
     "solvency_test": rest(),
     "support_test": rest(),
     "system_test": rest(),
-    "three_nodes_test": rest(),
+    "three_nodes_test": soak("BackupTest.RestoresAClusterThatLostAllDisks", "ClusterKillsTest.NothingIsAcknowledgedWithoutAMajority",
+                             "ClusterKillsTest.RepeatedNonce*", "ClusterPartitionTest.*", "ClusterTornLogTest.*", "ClusterUpgradeTest.*",
+                             "ContractTest.JanuaryReplay*", "ContractTest.OthersAreServed*", "HealTest.DivergedFollowerHealsItself",
+                             "SharedClusterTest.*", "TriggersTest.*", "UnansweredRequestsTest.*"),
     "tools_program_test": rest(),
     "worked_orders_test": rest(),
 }
 
+# The files of testing/clients and web/test that are not listed are in the rest.
+SCRIPTS = {
+    "test_busy_migration.py": soak(),
+    "test_continuity.py": soak("test_a_release_with_sqlite_moves_into_the_log_while_a_bot_trades"),
+    "test_continuous_backup.py": soak("test_a_sound_backup_is_verified_and_its_age_is_checked", "test_a_restore_to_a_second_before_a_wrong_deposit"),
+    "test_coordinator_losses.py": soak(),
+    "test_edge_accounts.py": rest_but_soak("test_orders_that_need_funds_are_placed_while_their_symbol_migrates"),
+    "test_edge_failover.py": soak(),
+    "test_edges.py": soak(),
+    "test_failover.py": soak("test_orders_survive_leader_kills"),
+    "test_fatal_entry.py": rest_but_soak("test_a_cluster_its_standby_and_its_backups_agree_on_a_skip_and_a_halt"),
+    "test_fix_failover.py": soak("test_leaders_step_down_and_are_killed", "test_a_migration_cancels_orders_under_cancel_on_disconnect"),
+    "test_futures_clients.py": soak(),
+    "test_futures_cluster.py": soak(),
+    "test_greedy.py": rest_but_soak("test_a_limit_holds_and_its_absence_is_found"),
+    "test_import_failover.py": soak(),
+    "test_key_hold.py": soak("test_a_revived_key_gets_in_on_no_port"),
+    "test_liabilities.py": rest_but_soak("test_nodes_backups_and_urls_give_the_nodes_own_digest"),
+    "test_market_makers.py": soak(),
+    "test_market_moves.py": soak(),
+    "test_member_names.py": soak(),
+    "test_operator_tools.py": soak("test_backup_explains_a_standalone_exchange", "test_an_upgrade_needs_only_the_printed_commands"),
+    "test_postgres_example.py": soak(),
+    "test_promotion.py": soak("test_lost_transfers_are_reconciled_as_the_page_says"),
+    "test_rollback.py": soak(),
+    "test_standby.py": soak(),
+    "test_stock_decoders.py": soak(),
+}
 
-def suite_of(executable: str) -> Suite:
-    return SUITES.get(executable, quick())
+
+def suite_of(name: str) -> Suite:
+    """`name` is an executable's or a script file's."""
+    return SUITES.get(name, quick()) if name.endswith("_test") else SCRIPTS.get(name, rest())
