@@ -25,7 +25,7 @@ compile() {  # preset target…
   configure "$preset"
   say "building $preset"
   if ! NINJA_STATUS='[%f/%t] ' with_huge_pages cmake --build --preset "$preset" -t "$@" -- -k "${LOCKSTEP_FAILURES:-1}" 2>&1 | progress "build-$preset"; then
-    grep -v '^\[[0-9]*/[0-9]*\]' "$log" | cut -c1-400 | head -n 100 >&2
+    grep -v '^\[[0-9]*/[0-9]*\]' "$log" | sed -n 1,100p | cut -c1-400 >&2
     fail "the build of preset $preset failed; its output is in $log"
   fi
   ! grep -q 'warning:' "$log" || echo "   the compiler reported warnings: $log"
