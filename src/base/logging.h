@@ -6,7 +6,7 @@
 // Threads: any. A call blocks while stderr does.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <initializer_list>
@@ -36,22 +36,35 @@ inline void LogFormatted(LogLevel level, std::string_view component, fmt::string
   WriteLog(level, component, message, kind == "{}" ? std::string_view() : kind);
 }
 
+// fmt 9 has only the conversion, and fmt 12 deprecates it.
+template <class Format>
+fmt::string_view TextOfFormat(const Format& format) {
+  if constexpr (requires { format.get(); }) {
+    return format.get();
+  } else {
+    return format;
+  }
+}
+
 template <class... Args>
 void LogInfo(std::string_view component, fmt::format_string<const Args&...> format,
              const Args&... arguments) {
-  LogFormatted(LogLevel::kInfo, component, format, fmt::make_format_args(arguments...));
+  LogFormatted(LogLevel::kInfo, component, TextOfFormat(format),
+               fmt::make_format_args(arguments...));
 }
 
 template <class... Args>
 void LogWarning(std::string_view component, fmt::format_string<const Args&...> format,
                 const Args&... arguments) {
-  LogFormatted(LogLevel::kWarning, component, format, fmt::make_format_args(arguments...));
+  LogFormatted(LogLevel::kWarning, component, TextOfFormat(format),
+               fmt::make_format_args(arguments...));
 }
 
 template <class... Args>
 void LogError(std::string_view component, fmt::format_string<const Args&...> format,
               const Args&... arguments) {
-  LogFormatted(LogLevel::kError, component, format, fmt::make_format_args(arguments...));
+  LogFormatted(LogLevel::kError, component, TextOfFormat(format),
+               fmt::make_format_args(arguments...));
 }
 
 }  // namespace lockstep

@@ -1,6 +1,6 @@
 #include "event_stream/event_cursor.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <optional>

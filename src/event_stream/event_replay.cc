@@ -1,6 +1,6 @@
 #include "event_stream/event_replay.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,5 +1,5 @@
 // The checks of users, balances and deposit addresses.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 // The checks of assets and markets. They use the admin API's own parser, so a dry run refuses what
 // the exchange would refuse.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // The checks for what an export or a spreadsheet has lost: rows, decimals, digits or a file's end.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>

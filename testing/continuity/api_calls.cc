@@ -1,6 +1,6 @@
 #include "testing/continuity/api_calls.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <chrono>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #include "testing/continuity/continuity_run.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

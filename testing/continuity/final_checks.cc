@@ -1,6 +1,6 @@
 #include "testing/continuity/final_checks.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdint>

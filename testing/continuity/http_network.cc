@@ -1,6 +1,6 @@
 #include "testing/continuity/http_network.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #include "testing/continuity/operator_desk.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdlib>

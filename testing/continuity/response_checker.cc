@@ -1,6 +1,6 @@
 #include "testing/continuity/response_checker.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstddef>
 #include <iterator>

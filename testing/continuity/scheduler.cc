@@ -1,6 +1,6 @@
 #include "testing/continuity/scheduler.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <ucontext.h>
 
 #include <cstdio>

@@ -1,6 +1,6 @@
 #include "testing/continuity/service_programs.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <memory>
 #include <optional>

@@ -1,6 +1,6 @@
 #include "testing/continuity/world.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sqlite3.h>
 
 #include <algorithm>

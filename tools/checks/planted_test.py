@@ -85,6 +85,8 @@ class Sources(Gate):
         self.fires("src/base/b.cc:3: std::array needs #include <array>", self.check("standard_headers.py"), self.root)
         self.write("src/base/b.cc", "#include <fmt/format.h>\nauto b = fmt::join(a, comma);\n")
         self.fires("src/base/b.cc:2: fmt::join needs #include <fmt/ranges.h>", self.check("standard_headers.py"), self.root)
+        self.write("src/base/b.cc", "#include <fmt/core.h>\nauto b = fmt::format(a);\n")
+        self.fires("src/base/b.cc:2: fmt::format needs #include <fmt/format.h>", self.check("standard_headers.py"), self.root)
 
     def test_folders(self):
         self.write("src/base/a.h", "\n")

@@ -29,12 +29,14 @@ NAMES = {
     "vector": r"vector",
 }
 USES = {header: re.compile(rf"\bstd::(?:{names})\b") for header, names in NAMES.items()}
-# Since fmt 11, which is newer than the version in CI.
+# The release archive's fmt needs these, although the older version in CI does not.
+USES["fmt/format.h"] = re.compile(r"\bfmt::(?:v?format|format_to|to_string)\b")
 USES["fmt/ranges.h"] = re.compile(r"\bfmt::join\b")
 # Headers that another header provides, according to the standard or to a library that we use.
 PROVIDES = {
     "string": {"string_view"}, "thread": {"chrono"}, "condition_variable": {"mutex", "chrono"}, "sstream": {"string"}, "filesystem": {"string", "chrono"},
     "gtest/gtest.h": {"string", "vector", "memory", "utility"}, "fmt/format.h": {"string", "string_view"},
+    "fmt/chrono.h": {"fmt/format.h"}, "fmt/ranges.h": {"fmt/format.h"},
 }
 FOLDERS = ("", "src", "include")
 

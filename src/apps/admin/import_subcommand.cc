@@ -1,5 +1,5 @@
 // lockstep admin import: see docs/import.md.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <chrono>

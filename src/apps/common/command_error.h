@@ -1,7 +1,7 @@
 // How a one-shot command reports to its user: "command: text" on stderr. Servers use base/logging.h.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdio>
 #include <string_view>

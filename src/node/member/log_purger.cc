@@ -1,6 +1,6 @@
 #include "node/member/log_purger.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

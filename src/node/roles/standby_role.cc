@@ -1,5 +1,5 @@
 // A standby: it downloads a cluster's committed log, and sends every order to that cluster.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "node/standby/base_copy.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>

@@ -1,6 +1,6 @@
 #include "node/standby/standby_replay.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdint>
