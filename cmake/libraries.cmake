@@ -3,9 +3,8 @@
 file(STRINGS ${CMAKE_SOURCE_DIR}/CMakeLists.txt lockstep_library_folders REGEX "^lockstep_library\\(")
 list(TRANSFORM lockstep_library_folders REPLACE "^lockstep_library\\(([a-z_/]+).*" "\\1")
 
-# Sets `result` to the library's sources, and records its *_test.cc files for tests.cmake.
-function(lockstep_sources folder result)
-  string(REPLACE "/" "_" name ${folder})
+# Sets `result` to the sources of the library `name`, and records its *_test.cc files for tests.cmake.
+function(lockstep_sources folder name result)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/${folder}/*.cc)
   foreach(other ${lockstep_library_folders})
     if(other MATCHES "^${folder}/")
@@ -27,11 +26,15 @@ function(lockstep_link_library target)
   target_include_directories(${target} PUBLIC ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR}/include)
 endfunction()
 
-# lockstep_library(folder [COLD] DEPENDS targets…): defines the static library lockstep_<folder, with _ for />.
+# lockstep_library(folder [NAME name] [COLD] DEPENDS targets…): defines the static library lockstep_<name>, whose tests become <name>_test.
+# The default name is the folder, with _ for /.
 function(lockstep_library folder)
-  cmake_parse_arguments(ARG "COLD" "" "DEPENDS" ${ARGN})
-  string(REPLACE "/" "_" name lockstep_${folder})
-  lockstep_sources(${folder} sources)
+  cmake_parse_arguments(ARG "COLD" "NAME" "DEPENDS" ${ARGN})
+  if(NOT ARG_NAME)
+    string(REPLACE "/" "_" ARG_NAME ${folder})
+  endif()
+  set(name lockstep_${ARG_NAME})
+  lockstep_sources(${folder} ${ARG_NAME} sources)
   add_library(${name} STATIC ${sources})
   lockstep_link_library(${name} ${ARG_DEPENDS})
   if(ARG_COLD)
@@ -42,6 +45,7 @@ function(lockstep_library folder)
   endif()
   lockstep_unity(${name})
   set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES ${name})
+  set_property(GLOBAL PROPERTY LOCKSTEP_LIBRARY_OF_${folder} ${name})
 endfunction()
 
 # Sets `result` to the sources that the engine's allowlist of symbols names.
@@ -63,7 +67,7 @@ endfunction()
 #   lockstep_engine_for_tests     is optimised once, into an object that links quickly.
 function(lockstep_engine)
   cmake_parse_arguments(ARG "" "" "DEPENDS" ${ARGN})
-  lockstep_sources(engine sources)
+  lockstep_sources(engine engine sources)
   set(flags)
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set(flags ${LOCKSTEP_ENGINE_FLAGS})
@@ -107,4 +111,5 @@ function(lockstep_engine)
   target_compile_options(${compiled} PRIVATE ${flags})
   lockstep_unity(${compiled})
   set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES lockstep_engine)
+  set_property(GLOBAL PROPERTY LOCKSTEP_LIBRARY_OF_engine lockstep_engine)
 endfunction()

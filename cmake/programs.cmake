@@ -4,7 +4,7 @@ function(lockstep_programs)
   get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
   set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
 
-  lockstep_sources(apps sources)
+  lockstep_sources(apps apps sources)
   # lockstep_commands contains main, so apps_test compiles the files that it tests.
   get_property(tested GLOBAL PROPERTY LOCKSTEP_TESTS_apps)
   list(TRANSFORM tested REPLACE "_test\\.cc$" ".cc")

@@ -9,7 +9,7 @@ from jobs import Job, script_files
 from tiers import Tier, quick, suite_of
 
 GTEST = re.compile(r"^TEST(?:_F|_P)?\(\s*(\w+),\s*(\w+)\)", re.MULTILINE)
-LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)", re.MULTILINE)
+LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)(?: NAME (\w+))?", re.MULTILINE)
 
 
 @dataclass
@@ -31,16 +31,14 @@ class Selection:
 
 
 @cache
-def library_folders(root: Path) -> set[str]:
-    return set(LIBRARY.findall((root / "CMakeLists.txt").read_text()))
+def library_names(root: Path) -> dict[Path, str]:
+    return {root / "src" / folder: name or folder.replace("/", "_") for folder, name in LIBRARY.findall((root / "CMakeLists.txt").read_text())}
 
 
 def executable_of(root: Path, source: Path) -> str:
     """src/gateway/sbe maps to gateway_sbe_test, and testing/system to system_test. A subfolder that is not a library belongs to its parent."""
-    parts = source.relative_to(root).parts[1:-1]
-    while len(parts) > 1 and "/".join(parts) not in library_folders(root):
-        parts = parts[:-1]
-    return "_".join(parts) + "_test"
+    names = library_names(root)
+    return next((names[folder] for folder in source.parents if folder in names), source.relative_to(root).parts[1]) + "_test"
 
 
 def tests_in(source: Path) -> set[str]:
