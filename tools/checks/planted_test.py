@@ -69,13 +69,9 @@ class Sources(Gate):
         def class_with(count):
             return "class A {\n  std::function<void(int)> f_;\n  int n_ = F();\n" + "  int G() const { return H(); }\n" * count + "};\n"
         self.write("src/base/a.h", class_with(42))
-        for number in range(31):
-            self.write(f"src/base/{number}.cc", "\n")
-            self.write(f"src/base/{number}_test.cc", "\n")
         self.passes(self.check("sizes.py"), self.root)
         self.write("src/base/b.h", class_with(43))
         self.fires("src/base/b.h:1: A has 43 functions", self.check("sizes.py"), self.root)
-        self.fires("src/base: 33 source files", self.check("sizes.py"), self.root)
 
     def test_standard_headers(self):
         self.write("src/base/a.h", "#include <vector>\n")

@@ -1,16 +1,13 @@
 #!/usr/bin/env python3
-"""Keeps classes and folders of src/ small enough to read: limits the functions of a class and the files of a folder."""
+"""Keeps the classes of src/ small enough to read, by limiting their functions."""
 
-import os
 import re
 import sys
-from collections import Counter
 from collections.abc import Iterator
 
 from common import finish, read, walk, without_comments
 
 MAX_FUNCTIONS = 42
-MAX_FILES = 32
 CLASS = re.compile(r"(?<!enum )\b(?:class|struct) (?:alignas\([^)]*\) )?([\w:]+)(?: final)?(?:\s*:[^;{]*)?\s*\{")
 LITERAL = re.compile(r'"(?:\\.|[^"\\\n])*"|(?<!\w)\'(?:\\.|[^\'\\\n])+\'')
 NOT_A_FUNCTION = re.compile(r"= (?:delete|default)|\b(?:using|static_assert|friend|struct|class|enum)\b")
@@ -40,8 +37,7 @@ def is_function(member: str) -> bool:
 
 def check(root: str) -> tuple[list[str], int]:
     files = [path for path in walk(root, "src") if path.endswith((".h", ".cc")) and not path.endswith(("_test.cc", "_test.h"))]
-    findings = [f"{folder}: {count} source files, at most {MAX_FILES}"
-                for folder, count in sorted(Counter(map(os.path.dirname, files)).items()) if count > MAX_FILES]
+    findings = []
     for path in files:
         text = LITERAL.sub('""', without_comments(read(root, path)))
         for match in CLASS.finditer(text):
