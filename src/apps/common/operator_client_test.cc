@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "apps/common/command_error.h"
 #include "base/exit_codes.h"
 #include "testing/support/local_listener.h"
 
@@ -76,9 +75,8 @@ TEST_F(OperatorClientTest, AMissingKeyIsBadInput) {
   OperatorClient client(dead_.address(), Error(StatusCode::kNotFound, "no key"));
   const auto response = client.Send(RestMethod::kGet, "/admin/v1/funds", {});
   ASSERT_FALSE(response);
-  ::testing::internal::CaptureStderr();
-  EXPECT_EQ(FailCommand("admin", response.error()), kExitBadInput);
-  EXPECT_EQ(::testing::internal::GetCapturedStderr(), "admin: no key\n");
+  EXPECT_EQ(ExitCodeOf(response.error()), kExitBadInput);
+  EXPECT_EQ(response.error().message(), "no key");
 }
 
 }  // namespace
