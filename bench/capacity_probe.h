@@ -8,8 +8,8 @@
 #include <functional>
 #include <string>
 
+#include "apps/capacity/machine_figures.h"
 #include "base/status.h"
-#include "planning/machine_figures.h"
 
 namespace lockstep {
 

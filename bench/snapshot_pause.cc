@@ -16,10 +16,10 @@
 #include "base/limits.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/NewOrder.h"
-#include "log_replay/replayer.h"
-#include "log_replay/stored_log.h"
 #include "protocol/entry.h"
 #include "protocol/text/text.h"
+#include "recovery/replay/replayer.h"
+#include "recovery/replay/stored_log.h"
 #include "sequencer/journal/journal_sequencer.h"
 
 namespace lockstep {

@@ -6,11 +6,11 @@
 #include <memory>
 #include <string>
 
+#include "apps/capacity/machine_figures.h"
 #include "apps/common/command_line.h"
 #include "base/exit_codes.h"
 #include "bench/bench_command.h"
 #include "bench/capacity_probe.h"
-#include "planning/machine_figures.h"
 
 namespace lockstep {
 namespace {

@@ -1,4 +1,4 @@
-"""Writes the files of the built web UI as C++ (src/pages/page_file.h): pages.py DIST OUTPUT.
+"""Writes the files of the built web UI as C++ (src/node/services/page_file.h): pages.py DIST OUTPUT.
 
 If DIST does not exist, the program has no web UI and says so at /."""
 
@@ -34,7 +34,7 @@ def main(dist, output):
     files = sorted(path for path in dist.rglob("*") if path.is_file())
     entries = ",\n".join(entry(dist, file) for file in files)
     output.write_text(
-        '#include "pages/page_file.h"\n\n#include <array>\n\n'
+        '#include "node/services/page_file.h"\n\n#include <array>\n\n'
         "// The literals are as long as the files; the standard only promises 65,536 characters.\n"
         '#pragma GCC diagnostic ignored "-Woverlength-strings"\n\n'
         "namespace lockstep {\n\n"

@@ -1,4 +1,4 @@
-# The admin API; docs/admin.md is the user guide. Tests compare this file with src/gateway/admin/actions/admin_endpoint.cc and with a running exchange.
+# The admin API; docs/admin.md is the user guide. Tests compare this file with src/admin/api/admin_endpoint.cc and with a running exchange.
 openapi: 3.1.0
 info:
   title: Lockstep admin API

@@ -18,7 +18,6 @@
 #include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
-#include "auth_service/auth_service.h"
 #include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/os/plain_text.h"
@@ -26,7 +25,8 @@
 #include "base/time_units.h"
 #include "node/services/auth_server.h"
 #include "sequencer/directory_lock.h"
-#include "store/open_store.h"
+#include "services/auth/auth_service.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 namespace {

@@ -3,13 +3,13 @@
 #include <memory>
 #include <string>
 
+#include "apps/bots/bots.h"
+#include "apps/bots/contract_bots.h"
 #include "apps/common/command_error.h"
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "protocol/contracts.h"
-#include "traffic/bots.h"
-#include "traffic/contract_bots.h"
 
 namespace lockstep {
 namespace {

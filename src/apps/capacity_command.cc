@@ -11,13 +11,13 @@
 #include <string>
 #include <vector>
 
+#include "apps/capacity/capacity_model.h"
+#include "apps/capacity/growth_forecast.h"
+#include "apps/capacity/machine_figures.h"
 #include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
 #include "client/rest/rest_client.h"
-#include "planning/capacity_model.h"
-#include "planning/growth_forecast.h"
-#include "planning/machine_figures.h"
 
 namespace lockstep {
 namespace {

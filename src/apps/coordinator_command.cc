@@ -7,7 +7,7 @@
 #include "apps/common/store_options.h"
 #include "apps/common/subcommands.h"
 #include "node/services/coordinator_server.h"
-#include "store/open_store.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 void AddCoordinatorCommand(CLI::App& root, int& exit_code) {

@@ -20,7 +20,7 @@
 #include "net/web/trusted_proxies.h"
 #include "node/exchange_process.h"
 #include "node/recovery/restart.h"
-#include "store/open_store.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 namespace {

@@ -8,8 +8,8 @@
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
-#include "feeder/feeder.h"
 #include "net/address.h"
+#include "services/feeder/feeder.h"
 
 namespace lockstep {
 namespace {

@@ -13,18 +13,18 @@
 #include <system_error>
 #include <utility>
 
+#include "apps/bots/replay/bitstamp_reader.h"
+#include "apps/bots/replay/bitstamp_replay.h"
+#include "apps/bots/replay/clean_start.h"
+#include "apps/bots/replay/lobster_flow_reader.h"
+#include "apps/bots/replay/lobster_replay.h"
+#include "apps/bots/tape_market.h"
 #include "apps/common/command_error.h"
 #include "apps/common/progress_bar.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
-#include "traffic/replay/bitstamp_reader.h"
-#include "traffic/replay/bitstamp_replay.h"
-#include "traffic/replay/clean_start.h"
-#include "traffic/replay/lobster_flow_reader.h"
-#include "traffic/replay/lobster_replay.h"
-#include "traffic/tape_market.h"
 
 namespace lockstep {
 namespace {

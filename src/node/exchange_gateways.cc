@@ -9,12 +9,12 @@
 #include <utility>
 #include <vector>
 
+#include "admin/admin_gateway.h"
+#include "admin/demo_funds.h"
+#include "admin/revocation_handler.h"
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
-#include "gateway/admin/admin_gateway.h"
-#include "gateway/admin/demo_funds.h"
-#include "gateway/admin/revocation_handler.h"
 #include "gateway/binance/binance_gateway.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/streams/stream_path.h"

@@ -21,6 +21,8 @@
 #include <string>
 #include <vector>
 
+#include "admin/admin_gateway.h"
+#include "admin/revocation_handler.h"
 #include "audit/audit_log.h"
 #include "base/clock.h"
 #include "base/leadership.h"
@@ -29,8 +31,6 @@
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"
-#include "gateway/admin/admin_gateway.h"
-#include "gateway/admin/revocation_handler.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/binance/binance_gateway.h"
 #include "gateway/cluster_membership.h"

@@ -7,7 +7,7 @@
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "net/address.h"
-#include "store/open_store.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 namespace {

@@ -16,8 +16,6 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
-#include "coordinator/coordinator.h"
-#include "coordinator/map/node_map.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"
@@ -26,7 +24,9 @@
 #include "routing/partition_follower.h"
 #include "routing/partition_map.h"
 #include "routing/partition_view.h"
-#include "store/record_store.h"
+#include "services/coordinator/coordinator.h"
+#include "services/coordinator/map/node_map.h"
+#include "services/store/record_store.h"
 
 namespace lockstep {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "gateway/admin/actions/admin_endpoint.h"
-#include "gateway/admin/admin_audit.h"
+#include "admin/admin_audit.h"
+#include "admin/api/admin_endpoint.h"
 #include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/temporary_directory.h"
 

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "admin/admin_gateway.h"
 #include "audit/audit_log.h"
 #include "auth/key_store.h"
 #include "auth/token_table.h"
@@ -23,7 +24,6 @@
 #include "base/threads/ingress_ring.h"
 #include "client/command_builder.h"
 #include "engine/matching_engine.h"
-#include "gateway/admin/admin_gateway.h"
 #include "gateway/binance/binance_gateway.h"
 #include "net/address_list.h"
 #include "net/io_thread.h"

@@ -90,7 +90,7 @@ TRADING = operations_of("openapi.yaml", "openapi-futures.yaml")
 ADMIN = operations_of("openapi-admin.yaml")
 COORDINATOR = operations_of("openapi-coordinator.yaml")
 # These have no specification, so their source lists them.
-NODE = [Operation(method, path) for method, path in re.findall(r"^//   (GET|POST) +(/cluster\S+)", (ROOT / "src/gateway/admin/cluster_handler.h").read_text(), re.M)
+NODE = [Operation(method, path) for method, path in re.findall(r"^//   (GET|POST) +(/cluster\S+)", (ROOT / "src/admin/cluster_handler.h").read_text(), re.M)
         if not path.endswith("/status")] + [Operation("POST", "/node/v1/revocation", ("key",), ("key",)), Operation("GET", "/metrics")]
 
 

@@ -1,4 +1,4 @@
-"""An account keeps its owner, whatever an operator does to the Auth service. src/auth_service/store_repair_test.cc has the rules of a repair."""
+"""An account keeps its owner, whatever an operator does to the Auth service. src/services/auth/store_repair_test.cc has the rules of a repair."""
 
 import contextlib
 import json

@@ -29,7 +29,7 @@ def test_the_document_is_valid_and_strict():
 
 
 def test_the_document_matches_the_endpoint_table():
-    source = (ROOT / "src/auth_service/http/auth_endpoint.cc").read_text()
+    source = (ROOT / "src/services/auth/http/auth_endpoint.cc").read_text()
     table = {(method.lower(), path) for method, path in re.findall(r'AuthEndpoint\{k(\w+), "([^"]+)"', source)}
     assert len(table) == source.count("AuthEndpoint{k")
     assert {(method, path) for method, path, _ in operations(OPENAPI_AUTH)} == table

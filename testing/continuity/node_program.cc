@@ -7,6 +7,8 @@
 #include <iterator>
 #include <span>
 
+#include "admin/admin_gateway.h"
+#include "admin/witness/timeline_keeper.h"
 #include "audit/audit_log.h"
 #include "auth/feed/account_reservations.h"
 #include "auth/feed/key_feed.h"
@@ -24,10 +26,7 @@
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "base/time_units.h"
-#include "coordinator/map/node_map.h"
 #include "engine/matching_engine.h"
-#include "gateway/admin/admin_gateway.h"
-#include "gateway/admin/witness/timeline_keeper.h"
 #include "gateway/binance/binance_gateway.h"
 #include "gateway/cluster_membership.h"
 #include "gateway/offsite/offsite_position.h"
@@ -47,8 +46,9 @@
 #include "routing/partition_view.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/state_machine_driver.h"
-#include "store/record_handler.h"
-#include "store/record_messages.h"
+#include "services/coordinator/map/node_map.h"
+#include "services/store/record_handler.h"
+#include "services/store/record_messages.h"
 #include "testing/continuity/http_network.h"
 #include "testing/continuity/scheduler.h"
 #include "testing/continuity/service_programs.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "net/http_request.h"
-#include "reconciliation/reconciler.h"
+#include "recovery/reconcile/reconciler.h"
 #include "testing/continuity/api_calls.h"
 #include "testing/continuity/cluster_sites.h"
 #include "testing/continuity/world.h"

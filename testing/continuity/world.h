@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "apps/demo/custody/play_chain.h"
 #include "client/credentials.h"
-#include "demo/custody/play_chain.h"
 #include "testing/continuity/api_calls.h"
 #include "testing/continuity/cluster_sites.h"
 #include "testing/continuity/host.h"

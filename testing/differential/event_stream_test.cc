@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "event_format/event_sbe.h"
-#include "event_stream/event_cursor.h"
-#include "event_stream/stream_engine.h"
+#include "node/events/stream/event_cursor.h"
+#include "node/events/stream/stream_engine.h"
 #include "protocol/rules.h"
 #include "testing/differential/contract_generator.h"
 #include "testing/differential/custody_generator.h"

@@ -12,6 +12,8 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/actions/ceilings.h"
+#include "admin/actions/scale_proposal.h"
 #include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
@@ -20,8 +22,6 @@
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/text/text.h"
-#include "scales/ceilings.h"
-#include "scales/scale_proposal.h"
 #include "testing/real_markets/market_list.h"
 #include "testing/support/recording_sink.h"
 #include "testing/support/shared_file.h"

@@ -1,5 +1,5 @@
 // A simulated Coordinator that completes transfers between two clusters, as
-// coordinator/transfer_driver.h does. It is stateless: it polls the open transfers and sends the
+// services/coordinator/transfer_driver.h does. It is stateless: it polls the open transfers and sends the
 // next command for each. Its commands arrive late, twice or not at all. A run has several
 // Coordinators, which are unaware of each other.
 //

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/cluster_facts.h"
 #include "base/time_units.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/QueryEnd.h"
@@ -20,7 +21,6 @@
 #include "lockstep_sbe/TimelineReport.h"
 #include "lockstep_sbe/TimelineRow.h"
 #include "protocol/text/text.h"
-#include "reconciliation/cluster_facts.h"
 #include "testing/support/memory_snapshot.h"
 #include "testing/support/recording_sink.h"
 

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "auth_service/credentials/totp.h"
 #include "client/rest/spot_api.h"
 #include "client/rest/stream_client.h"
 #include "client/sbe_client.h"
+#include "services/auth/credentials/totp.h"
 #include "testing/support/await_account.h"
 #include "testing/support/http_get.h"
 #include "testing/support/limit_order.h"

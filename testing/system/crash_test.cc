@@ -16,9 +16,9 @@
 #include <thread>
 #include <vector>
 
+#include "apps/bots/tape_market.h"
 #include "testing/system/crash_trader.h"
 #include "testing/system/system_fixture.h"
-#include "traffic/tape_market.h"
 
 namespace lockstep::testing_system {
 namespace {

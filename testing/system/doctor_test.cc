@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "planning/figures_for_test.h"
-#include "planning/machine_figures.h"
+#include "apps/capacity/figures_for_test.h"
+#include "apps/capacity/machine_figures.h"
 #include "testing/launch/local_port.h"
 #include "testing/system/system_fixture.h"
 

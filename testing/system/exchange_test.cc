@@ -13,6 +13,7 @@
 #include <string>
 #include <thread>
 
+#include "apps/bots/tape_market.h"
 #include "client/command_builder.h"
 #include "client/rest/spot_api.h"
 #include "client/wire.h"
@@ -22,7 +23,6 @@
 #include "protocol/rules.h"
 #include "testing/support/directories.h"
 #include "testing/system/system_fixture.h"
-#include "traffic/tape_market.h"
 
 namespace lockstep::testing_system {
 namespace {

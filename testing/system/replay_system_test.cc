@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "apps/bots/tape_market.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
 #include "client/sbe_client.h"
 #include "testing/support/shared_file.h"
 #include "testing/system/system_fixture.h"
-#include "traffic/tape_market.h"
 
 namespace lockstep::testing_system {
 namespace {

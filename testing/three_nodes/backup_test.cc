@@ -11,10 +11,10 @@
 #include <string_view>
 #include <thread>
 
-#include "backup/backup_manifest.h"
 #include "base/digest_trail.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
+#include "recovery/backup/backup_manifest.h"
 #include "sequencer/snapshot_store.h"
 #include "testing/three_nodes/operations_fixture.h"
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "backup/shipping/log_chunk.h"
-#include "backup/shipping/log_follower.h"
 #include "base/digest_trail.h"
 #include "base/status.h"
+#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/shipping/log_follower.h"
 #include "sequencer/members/node_status.h"
 #include "testing/three_nodes/operations_fixture.h"
 

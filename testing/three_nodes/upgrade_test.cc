@@ -16,9 +16,9 @@
 #include <string_view>
 #include <vector>
 
-#include "backup/release_mark.h"
 #include "base/digest_trail.h"
 #include "base/status.h"
+#include "recovery/backup/release_mark.h"
 #include "testing/launch/local_cluster.h"
 #include "testing/launch/local_node.h"
 #include "testing/support/directories.h"

@@ -1,4 +1,4 @@
-#include "gateway/admin/witness/timeline_keeper.h"
+#include "admin/witness/timeline_keeper.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,6 @@ import subprocess
 import sys
 
 from common import finish, read
-
 from pages import broken_link
 
 RULES, TESTS, SETTINGS = "deploy/alerts.yml", "testing/deploy/alert_rules.yml", "deploy/prometheus.yml"

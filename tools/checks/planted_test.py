@@ -57,7 +57,7 @@ class Sources(Gate):
         self.passes(self.check("dependencies.py"), self.root)
         for folder, target in (("engine", "sequencer/a.h"), ("sequencer", "engine/a.h"), ("base", "protocol/a.h"), ("market_data", "gateway/a.h"),
                                ("client", "gateway/a.h"), ("engine", "testing/a.h"), ("engine/state", "engine/matching/a.h"),
-                               ("gateway/binance/spot", "gateway/binance/futures/a.h"), ("gateway/admin", "gateway/binance/a.h")):
+                               ("gateway/binance/spot", "gateway/binance/futures/a.h"), ("admin", "gateway/binance/a.h")):
             with self.subTest(folder=folder, target=target):
                 path = self.write(f"src/{folder}/planted.h", f'#include "{target}"\n')
                 self.fires(f"src/{folder} must not include {target}", self.check("dependencies.py"), self.root)
@@ -137,10 +137,10 @@ class Sources(Gate):
         self.assertEqual((code, [int(n) for n in re.findall("^src/planted/a.h:([0-9]+): ", out, re.MULTILINE)]),
                          (1, [3, 4, 5, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 16, 17]), out)
         for name, text in {"a.py": '"""Says it.\n\nOf its own accord."""\n', "a.sh": "true\n\ntrue # It is told.\n", "a.md": "# It\n\nA dear step.\n"}.items():
-            self.write(f"src/pages/{name}", text)
-        code, out = run(check, "src/pages", cwd=self.root)
+            self.write(f"src/texts/{name}", text)
+        code, out = run(check, "src/texts", cwd=self.root)
         self.assertEqual((code, out.count(":3: ")), (1, 3), out)
-        self.fires("src/pages/a.md:3: ", check, "src/pages/a.md", cwd=self.root)
+        self.fires("src/texts/a.md:3: ", check, "src/texts/a.md", cwd=self.root)
 
     def test_pages(self):
         check = self.check("pages.py")

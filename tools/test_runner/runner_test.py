@@ -133,7 +133,7 @@ class Tiers(unittest.TestCase):
                 self.assertTrue(any(fnmatchcase(test, pattern.split("/")[0]) for test in tests), pattern)  # a parameter follows the /
 
     def test_only_tests_outside_the_quick_tier_get_other_programs(self):
-        self.assertEqual([select(ROOT, [name]).needs_other_programs() for name in ("quick", "src/base", "src/etcd", "all")], [False, False, True, True])
+        self.assertEqual([select(ROOT, [name]).needs_other_programs() for name in ("quick", "src/base", "src/services/store/etcd", "all")], [False, False, True, True])
         self.assertIs(suite_of("failover_test").tier, Tier.QUICK)
 
     def test_the_tests_of_a_shared_cluster_become_one_job(self):

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/operator_client.h"
 #include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
@@ -19,8 +19,8 @@
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "feeder/utc_time.h"
 #include "net/http_request.h"
+#include "services/feeder/utc_time.h"
 
 namespace lockstep {
 namespace {

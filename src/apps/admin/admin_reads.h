@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "apps/common/operator_client.h"
+#include "admin/api/operator_client.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"

@@ -15,9 +15,9 @@
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
-#include "feeder/utc_time.h"
 #include "protocol/decimal.h"
-#include "reconciliation/reconciler.h"
+#include "recovery/reconcile/reconciler.h"
+#include "services/feeder/utc_time.h"
 #include "tables/line_reader.h"
 #include "tables/table_reader.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/status.h"
-#include "reconciliation/reconciler.h"
+#include "recovery/reconcile/reconciler.h"
 
 namespace lockstep {
 

@@ -12,18 +12,18 @@
 #include <thread>
 #include <vector>
 
+#include "admin/api/operator_client.h"
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_reads.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
+#include "apps/import/import_job.h"
 #include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/strings.h"
 #include "base/time_units.h"
-#include "feeder/utc_time.h"
-#include "importer/import_job.h"
 #include "net/http_request.h"
+#include "services/feeder/utc_time.h"
 
 namespace lockstep {
 namespace {

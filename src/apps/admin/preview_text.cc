@@ -6,10 +6,10 @@
 #include <array>
 #include <string>
 
+#include "admin/actions/ceilings.h"
 #include "apps/admin/json_table.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_reader.h"
-#include "scales/ceilings.h"
 
 namespace lockstep {
 namespace {

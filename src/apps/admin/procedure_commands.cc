@@ -10,25 +10,25 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/cluster_facts.h"
+#include "admin/api/operator_client.h"
 #include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "apps/admin/custody_record_file.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
 #include "auth/crypto/master_key.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "coordinator/map/node_map.h"
-#include "coordinator/procedures/funds_drain.h"
-#include "coordinator/procedures/reconcile_procedure.h"
 #include "net/http_request.h"
 #include "protocol/text/json_writer.h"
-#include "reconciliation/cluster_facts.h"
-#include "reconciliation/reconciler.h"
+#include "recovery/reconcile/reconciler.h"
 #include "routing/partition_map.h"
+#include "services/coordinator/map/node_map.h"
+#include "services/coordinator/procedures/funds_drain.h"
+#include "services/coordinator/procedures/reconcile_procedure.h"
 
 namespace lockstep {
 namespace {

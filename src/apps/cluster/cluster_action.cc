@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "admin/api/operator_client.h"
 #include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_client.h"
 #include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
 

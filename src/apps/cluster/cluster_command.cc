@@ -22,7 +22,7 @@
 #include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
-#include "apps/setup/setup_commands.h"
+#include "apps/deploy/setup_commands.h"
 #include "apps/store/store_command.h"
 #include "base/exit_codes.h"
 #include "base/time_units.h"

@@ -5,9 +5,9 @@
 #include <functional>
 #include <string>
 
-#include "store/etcd_store.h"
-#include "store/log_store.h"
-#include "store/open_store.h"
+#include "services/store/etcd_store.h"
+#include "services/store/log_store.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 

@@ -14,12 +14,12 @@
 #include <utility>
 
 #include "apps/common/operator_keys.h"
-#include "backup/backup_client.h"
-#include "backup/backup_manifest.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "protocol/transfers.h"
+#include "recovery/backup/backup_client.h"
+#include "recovery/backup/backup_manifest.h"
 #include "routing/partition_map.h"
 
 namespace lockstep {

@@ -4,8 +4,8 @@
 #include <span>
 #include <string>
 
+#include "apps/inspect/cut/consolidation.h"
 #include "base/status.h"
-#include "liabilities/cut/consolidation.h"
 
 namespace lockstep {
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "apps/inspect/cluster_sources.h"
+#include "apps/inspect/cut/cluster_cut.h"
 #include "base/status.h"
-#include "liabilities/cut/cluster_cut.h"
-#include "log_replay/log_source.h"
+#include "recovery/replay/log_source.h"
 
 namespace lockstep {
 

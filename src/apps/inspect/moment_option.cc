@@ -5,7 +5,7 @@
 
 #include "base/clock.h"
 #include "base/strings.h"
-#include "feeder/utc_time.h"
+#include "services/feeder/utc_time.h"
 
 namespace lockstep {
 

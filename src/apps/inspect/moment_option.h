@@ -4,7 +4,7 @@
 #include <string>
 
 #include "base/status.h"
-#include "log_replay/log_source.h"
+#include "recovery/replay/log_source.h"
 
 namespace lockstep {
 

@@ -14,15 +14,15 @@
 #include <utility>
 #include <vector>
 
+#include "apps/inspect/cut/cluster_cut.h"
 #include "base/event_sink.h"
 #include "base/limits.h"
 #include "base/status.h"
 #include "engine/matching_engine.h"
-#include "liabilities/cut/cluster_cut.h"
-#include "log_replay/replayer.h"
-#include "log_replay/stored_log.h"
 #include "protocol/query_kind.h"
 #include "protocol/reference_data.h"
+#include "recovery/replay/replayer.h"
+#include "recovery/replay/stored_log.h"
 
 namespace lockstep {
 

@@ -15,13 +15,15 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/cluster_facts.h"
 #include "apps/inspect/cluster_sources.h"
 #include "apps/inspect/custody_comparison.h"
+#include "apps/inspect/cut/cluster_cut.h"
+#include "apps/inspect/cut/consolidation.h"
 #include "apps/inspect/cut_search.h"
 #include "apps/inspect/inspect_output.h"
 #include "apps/inspect/moment_option.h"
 #include "apps/inspect/state_views.h"
-#include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
@@ -29,12 +31,10 @@
 #include "base/time_units.h"
 #include "engine/matching_engine.h"
 #include "engine/state/debt.h"
-#include "liabilities/cut/cluster_cut.h"
-#include "liabilities/cut/consolidation.h"
 #include "liabilities/proof_file.h"
 #include "protocol/decimal.h"
-#include "reconciliation/cluster_facts.h"
-#include "reconciliation/comparison.h"
+#include "recovery/backup/backup_manifest.h"
+#include "recovery/reconcile/comparison.h"
 
 namespace lockstep {
 namespace {

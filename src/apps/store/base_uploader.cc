@@ -13,15 +13,15 @@
 #include <tuple>
 #include <utility>
 
-#include "backup/backup_client.h"
-#include "backup/backup_manifest.h"
-#include "backup/store/store_identity.h"
-#include "backup/store/store_transfer.h"
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "node/cluster/cluster_survey.h"
+#include "recovery/backup/backup_client.h"
+#include "recovery/backup/backup_manifest.h"
+#include "recovery/backup/store/store_identity.h"
+#include "recovery/backup/store/store_transfer.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {

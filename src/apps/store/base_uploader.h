@@ -10,9 +10,9 @@
 #include <string_view>
 
 #include "apps/store/backup_state.h"
-#include "backup/store/object_store.h"
-#include "backup/store/store_catalog.h"
 #include "base/status.h"
+#include "recovery/backup/store/object_store.h"
+#include "recovery/backup/store/store_catalog.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {

@@ -25,8 +25,6 @@
 #include "apps/store/log_uploader.h"
 #include "apps/store/store_checker.h"
 #include "apps/store/store_reporter.h"
-#include "backup/store/store_catalog.h"
-#include "backup/store/store_identity.h"
 #include "base/clock.h"
 #include "base/crc32c.h"
 #include "base/exit_codes.h"
@@ -40,6 +38,8 @@
 #include "node/config/exchange_config.h"
 #include "node/services/member_key.h"
 #include "node/services/service_setup.h"
+#include "recovery/backup/store/store_catalog.h"
+#include "recovery/backup/store/store_identity.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/members/node_status.h"
 

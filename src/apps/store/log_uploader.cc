@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "backup/store/store_identity.h"
-#include "backup/store/store_transfer.h"
 #include "base/digest_trail.h"
 #include "base/logging.h"
 #include "node/cluster/cluster_survey.h"
+#include "recovery/backup/store/store_identity.h"
+#include "recovery/backup/store/store_transfer.h"
 
 namespace lockstep {
 namespace {

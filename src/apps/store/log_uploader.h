@@ -10,11 +10,11 @@
 
 #include "apps/store/backup_state.h"
 #include "apps/store/store_reporter.h"
-#include "backup/shipping/log_chunk.h"
-#include "backup/shipping/log_follower.h"
-#include "backup/store/object_store.h"
-#include "backup/store/store_catalog.h"
 #include "base/status.h"
+#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/store/object_store.h"
+#include "recovery/backup/store/store_catalog.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {

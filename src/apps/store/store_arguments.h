@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <string>
 
-#include "backup/store/object_store.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "net/web/internal_addresses.h"
+#include "recovery/backup/store/object_store.h"
 
 namespace lockstep {
 

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "backup/store/store_transfer.h"
+#include "recovery/backup/store/store_transfer.h"
 
 namespace lockstep {
 

@@ -8,9 +8,9 @@
 #include <random>
 #include <string>
 
-#include "backup/store/object_store.h"
-#include "backup/store/store_catalog.h"
 #include "base/status.h"
+#include "recovery/backup/store/object_store.h"
+#include "recovery/backup/store/store_catalog.h"
 
 namespace lockstep {
 

@@ -15,12 +15,12 @@
 #include "apps/store/store_arguments.h"
 #include "apps/store/store_replay.h"
 #include "apps/store/store_restore.h"
-#include "backup/store/store_catalog.h"
 #include "base/crc32c.h"
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "node/config/exchange_config.h"
+#include "recovery/backup/store/store_catalog.h"
 
 namespace lockstep {
 namespace {

@@ -7,8 +7,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include "backup/shipping/log_chunk.h"
-#include "backup/store/store_transfer.h"
 #include "base/event_sink.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
@@ -16,6 +14,8 @@
 #include "engine/records/record_batch.h"
 #include "engine/records/record_table.h"
 #include "protocol/entry.h"
+#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/store/store_transfer.h"
 
 namespace lockstep {
 namespace {

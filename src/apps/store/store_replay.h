@@ -4,13 +4,13 @@
 #include <cstdint>
 #include <string>
 
-#include "backup/store/object_store.h"
-#include "backup/store/store_catalog.h"
 #include "base/status.h"
 #include "engine/config/engine_limits.h"
-#include "log_replay/log_source.h"
-#include "log_replay/replayer.h"
-#include "log_replay/seed_builder.h"
+#include "recovery/backup/store/object_store.h"
+#include "recovery/backup/store/store_catalog.h"
+#include "recovery/replay/log_source.h"
+#include "recovery/replay/replayer.h"
+#include "recovery/replay/seed_builder.h"
 
 namespace lockstep {
 

@@ -16,14 +16,14 @@
 
 #include "apps/common/command_error.h"
 #include "apps/inspect/moment_option.h"
-#include "backup/backup_manifest.h"
-#include "backup/store/store_catalog.h"
-#include "backup/store/store_transfer.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
 #include "base/time_units.h"
-#include "log_replay/seed_summary.h"
+#include "recovery/backup/backup_manifest.h"
+#include "recovery/backup/store/store_catalog.h"
+#include "recovery/backup/store/store_transfer.h"
+#include "recovery/replay/seed_summary.h"
 
 namespace lockstep {
 namespace {

@@ -13,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include "apps/bots/tape_market.h"
 #include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "apps/top/terminal.h"
@@ -29,7 +30,6 @@
 #include "lockstep_sbe/SessionReject.h"
 #include "market_data/feed.h"
 #include "net/address.h"
-#include "traffic/tape_market.h"
 
 namespace lockstep {
 namespace {

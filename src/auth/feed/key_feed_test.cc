@@ -64,7 +64,7 @@ class Service {
     const std::lock_guard lock(mutex_);
     takes_reports_ = takes_reports;
   }
-  // Keeps its own version of a key. auth_service/store_repair_test.cc tests the real rules.
+  // Keeps its own version of a key. services/auth/store_repair_test.cc tests the real rules.
   Result<ReportResponse> Take(const GatewayReport& report) {
     const std::lock_guard lock(mutex_);
     if (is_down_ || !takes_reports_) {

@@ -53,7 +53,7 @@ class RecordTable {
   [[nodiscard]] const ByVersion& by_version() const { return by_version_; }
   [[nodiscard]] std::uint64_t used_bytes() const { return used_bytes_; }
   [[nodiscard]] BatchOutcome OutcomeOf(std::uint64_t commit) const;
-  // These three behave as in store/record_store.h.
+  // These three behave as in services/store/record_store.h.
   [[nodiscard]] StorePoint Last() const;
   [[nodiscard]] bool WasAt(const StorePoint& point) const;
   [[nodiscard]] bool HasForgotten(std::uint64_t version) const;

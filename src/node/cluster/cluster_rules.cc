@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
-#include "backup/release_mark.h"
 #include "base/logging.h"
 #include "lockstep_sbe/ActivateRules.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "recovery/backup/release_mark.h"
 #include "sequencer/members/rules_known.h"
 
 namespace lockstep {

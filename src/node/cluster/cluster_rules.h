@@ -22,7 +22,7 @@
 #include <vector>
 
 #include "base/status.h"
-#include "log_replay/initial_rules.h"
+#include "recovery/replay/initial_rules.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/state_machine_driver.h"

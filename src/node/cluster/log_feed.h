@@ -1,4 +1,4 @@
-// Serves this node's committed log to readers outside the cluster (backup/shipping/log_follower.h),
+// Serves this node's committed log to readers outside the cluster (recovery/backup/shipping/log_follower.h),
 // and remembers which part they still need.
 //
 // A thread of its own reads the recording's files, so no order waits for a reader.
@@ -12,13 +12,13 @@
 #include <mutex>
 #include <string>
 
-#include "backup/shipping/log_chunk.h"
+#include "admin/cluster_control.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/threads/work_queue.h"
 #include "base/time_units.h"
-#include "gateway/admin/cluster_control.h"
 #include "node/config/exchange_config.h"
+#include "recovery/backup/shipping/log_chunk.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/state_machine_driver.h"

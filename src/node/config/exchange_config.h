@@ -13,11 +13,11 @@
 #include <thread>
 #include <vector>
 
+#include "admin/actions/second_operator_rule.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "engine/matching_engine.h"
-#include "gateway/admin/actions/second_operator_rule.h"
 #include "gateway/gateway_limits.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "gateway/shares/customer_limits.h"

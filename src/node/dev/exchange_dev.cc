@@ -9,11 +9,11 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/actions/action_commands.h"
 #include "auth/crypto/private_file.h"
 #include "base/os/plain_text.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
-#include "gateway/admin/actions/action_commands.h"
 #include "protocol/default_bounds.h"
 
 namespace lockstep {

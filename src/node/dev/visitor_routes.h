@@ -9,11 +9,11 @@
 #include <optional>
 #include <vector>
 
-#include "gateway/admin/demo_funds.h"
+#include "admin/demo_funds.h"
 #include "net/web/route_table.h"
 #include "net/web_handler.h"
 #include "node/config/exchange_config.h"
-#include "relay/auth_relay.h"
+#include "services/relay/auth_relay.h"
 
 namespace lockstep {
 

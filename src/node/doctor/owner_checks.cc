@@ -21,8 +21,6 @@
 #include "auth/feed/gateway_report.h"
 #include "auth/feed/key_source.h"
 #include "auth/feed/remote_key_source.h"
-#include "auth_service/auth_service.h"
-#include "auth_service/feed_service.h"
 #include "base/clock.h"
 #include "base/os/data_directory.h"
 #include "base/status.h"
@@ -31,6 +29,8 @@
 #include "history/stored_books.h"
 #include "protocol/registered_accounts.h"
 #include "protocol/text/json_reader.h"
+#include "services/auth/auth_service.h"
+#include "services/auth/feed_service.h"
 
 namespace lockstep {
 namespace {

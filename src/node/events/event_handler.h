@@ -11,10 +11,10 @@
 #include <memory>
 #include <mutex>
 
+#include "admin/audited_actions.h"
 #include "audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "gateway/admin/audited_actions.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "node/config/exchange_config.h"

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "event_stream/retained_log.h"
 #include "node/config/exchange_config.h"
+#include "node/events/stream/retained_log.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/state_machine_driver.h"
 

@@ -8,7 +8,6 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "backup/heal_record.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/shell_command.h"
@@ -21,6 +20,7 @@
 #include "node/recovery/restart.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_writer.h"
+#include "recovery/backup/heal_record.h"
 #include "sequencer/aeron/jvm/socket_buffers.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/members/clock_rule.h"

@@ -17,12 +17,12 @@
 #include <utility>
 #include <vector>
 
+#include "admin/cluster_control.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/leadership.h"
 #include "base/status.h"
 #include "engine/config/pool_sizes.h"
-#include "gateway/admin/cluster_control.h"
 #include "history/history_recorder.h"
 #include "net/web/metrics.h"
 #include "node/cluster/cluster_rules.h"

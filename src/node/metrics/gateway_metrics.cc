@@ -5,11 +5,11 @@
 #include <cstdint>
 #include <vector>
 
+#include "admin/ceilings/ceiling_watch.h"
+#include "admin/payment_ages.h"
 #include "audit/audit_log.h"
 #include "base/latency_histogram.h"
 #include "base/time_units.h"
-#include "gateway/admin/ceilings/ceiling_watch.h"
-#include "gateway/admin/payment_ages.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"
 #include "gateway/gateway_counters.h"

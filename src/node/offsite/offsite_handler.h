@@ -12,10 +12,10 @@
 #include <cstdint>
 #include <memory>
 
+#include "admin/audited_actions.h"
 #include "audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "gateway/admin/audited_actions.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "node/config/exchange_config.h"

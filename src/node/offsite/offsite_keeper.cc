@@ -6,13 +6,13 @@
 #include <system_error>
 #include <utility>
 
+#include "admin/witness/timeline_keeper.h"
 #include "base/digest_trail.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
-#include "gateway/admin/witness/timeline_keeper.h"
 #include "gateway/offsite/held_responses.h"
 #include "net/web/metrics.h"
 #include "node/config/exchange_config.h"

@@ -7,13 +7,13 @@
 #include <thread>
 #include <utility>
 
-#include "backup/shipping/log_follower.h"
-#include "backup/store/object_store.h"
-#include "backup/store/store_catalog.h"
-#include "backup/store/store_identity.h"
-#include "backup/store/store_transfer.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_addresses.h"
+#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/store/object_store.h"
+#include "recovery/backup/store/store_catalog.h"
+#include "recovery/backup/store/store_identity.h"
+#include "recovery/backup/store/store_transfer.h"
 
 namespace lockstep {
 

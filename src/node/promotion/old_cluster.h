@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "backup/store/object_store.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "client/credentials.h"
 #include "node/promotion/fence.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
+#include "recovery/backup/store/object_store.h"
 
 namespace lockstep {
 

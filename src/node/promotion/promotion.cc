@@ -12,8 +12,6 @@
 #include <thread>
 #include <utility>
 
-#include "backup/backup_manifest.h"
-#include "backup/restore.h"
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
@@ -23,7 +21,6 @@
 #include "base/state_machine.h"
 #include "base/strings.h"
 #include "base/time_units.h"
-#include "log_replay/seed_builder.h"
 #include "node/config/exchange_config.h"
 #include "node/promotion/fence.h"
 #include "node/promotion/old_cluster.h"
@@ -31,6 +28,9 @@
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
 #include "protocol/text/json_writer.h"
+#include "recovery/backup/backup_manifest.h"
+#include "recovery/backup/restore.h"
+#include "recovery/replay/seed_builder.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/kept_snapshots.h"
 

@@ -14,25 +14,25 @@
 #include <system_error>
 #include <vector>
 
-#include "backup/heal_record.h"
-#include "backup/restore.h"
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
-#include "log_replay/loss_file.h"
-#include "log_replay/lost_tail.h"
 #include "node/recovery/history_repair.h"
 #include "node/recovery/rollback.h"
+#include "recovery/backup/heal_record.h"
+#include "recovery/backup/restore.h"
+#include "recovery/replay/loss_file.h"
+#include "recovery/replay/lost_tail.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/segment.h"
 #include "sequencer/kept_snapshots.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
-#include "store/directory_contents.h"
-#include "store/open_store.h"
+#include "services/store/directory_contents.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 namespace {

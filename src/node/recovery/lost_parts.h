@@ -3,7 +3,7 @@
 //
 // Silently recreating the missing part would show a market without orders, a market without
 // history, or an empty audit trail. DATA/contents lists which parts existed
-// (store/directory_contents.h). An exchange also detects a missing log from snapshots or history
+// (services/store/directory_contents.h). An exchange also detects a missing log from snapshots or history
 // rows, which can only have come from a log.
 //
 // `lockstep exchange`:

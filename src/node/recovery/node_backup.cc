@@ -15,8 +15,8 @@
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
-#include "log_replay/initial_rules.h"
 #include "protocol/text/json_writer.h"
+#include "recovery/replay/initial_rules.h"
 #include "sequencer/skip/skipped_entries.h"
 
 namespace lockstep {

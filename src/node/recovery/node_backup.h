@@ -13,11 +13,11 @@
 #include <mutex>
 #include <string>
 
-#include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/threads/work_queue.h"
 #include "history/history_recorder.h"
+#include "recovery/backup/backup_manifest.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 
 namespace lockstep {

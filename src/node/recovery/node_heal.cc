@@ -11,9 +11,6 @@
 #include <system_error>
 #include <utility>
 
-#include "backup/backup_client.h"
-#include "backup/heal_record.h"
-#include "backup/restore.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
@@ -27,6 +24,9 @@
 #include "node/recovery/rollback.h"
 #include "node/services/member_key.h"
 #include "node/services/service_setup.h"
+#include "recovery/backup/backup_client.h"
+#include "recovery/backup/heal_record.h"
+#include "recovery/backup/restore.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/recorded_end.h"
 #include "sequencer/directory_lock.h"

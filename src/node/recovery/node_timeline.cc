@@ -8,8 +8,8 @@
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
-#include "log_replay/loss_file.h"
 #include "protocol/timeline/timeline.h"
+#include "recovery/replay/loss_file.h"
 
 namespace lockstep {
 namespace {

@@ -11,9 +11,9 @@
 #include <span>
 #include <string>
 
+#include "admin/witness/timeline_keeper.h"
 #include "base/leadership.h"
 #include "base/status.h"
-#include "gateway/admin/witness/timeline_keeper.h"
 #include "net/web/metrics.h"
 #include "node/config/exchange_config.h"
 #include "protocol/timeline/loss_note.h"

@@ -8,17 +8,17 @@
 #include <system_error>
 #include <utility>
 
-#include "backup/restore.h"
 #include "base/clock.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
-#include "log_replay/loss_file.h"
-#include "log_replay/seed_builder.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/recovery/start_marks.h"
 #include "protocol/timeline/timeline.h"
+#include "recovery/backup/restore.h"
+#include "recovery/replay/loss_file.h"
+#include "recovery/replay/seed_builder.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/log_marker.h"
 #include "sequencer/aeron/recording/recorded_end.h"

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "backup/backup_manifest.h"
 #include "base/log_state.h"
 #include "base/status.h"
 #include "node/config/exchange_config.h"
+#include "recovery/backup/backup_manifest.h"
 
 namespace lockstep {
 

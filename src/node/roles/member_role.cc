@@ -1,10 +1,10 @@
 // A member of a cluster: Aeron replicates its log, and it accepts commands while it leads.
 #include <ctime>
 
+#include "admin/cluster_handler.h"
 #include "auth/feed/listen_key_sync.h"
 #include "base/logging.h"
 #include "base/time_units.h"
-#include "gateway/admin/cluster_handler.h"
 #include "node/config/network_path.h"
 #include "node/member/cluster_node.h"
 #include "node/offsite/offsite_handler.h"

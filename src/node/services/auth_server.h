@@ -6,8 +6,6 @@
 #include <optional>
 #include <string>
 
-#include "auth_service/auth_service.h"
-#include "auth_service/http/auth_handler.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/os/smooth_clock.h"
@@ -17,6 +15,8 @@
 #include "net/web/web_server.h"
 #include "node/services/service_guard.h"
 #include "node/services/service_setup.h"
+#include "services/auth/auth_service.h"
+#include "services/auth/http/auth_handler.h"
 
 namespace lockstep {
 

@@ -10,7 +10,7 @@
 #include "base/threads/pending_stop.h"
 #include "node/config/host_port.h"
 #include "node/metrics/web_metrics.h"
-#include "store/open_store.h"
+#include "services/store/open_store.h"
 
 namespace lockstep {
 namespace {

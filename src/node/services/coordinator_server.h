@@ -9,7 +9,6 @@
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "coordinator/coordinator.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
@@ -19,10 +18,11 @@
 #include "node/services/service_guard.h"
 #include "node/services/service_setup.h"
 #include "node/services/web_page.h"
-#include "store/etcd_store.h"
-#include "store/log_store.h"
-#include "store/open_store.h"
-#include "store/record_store.h"
+#include "services/coordinator/coordinator.h"
+#include "services/store/etcd_store.h"
+#include "services/store/log_store.h"
+#include "services/store/open_store.h"
+#include "services/store/record_store.h"
 
 namespace lockstep {
 

@@ -7,12 +7,6 @@
 
 #include "auth/feed/sealed_messages.h"
 #include "base/logging.h"
-#include "edge/api_relay.h"
-#include "edge/contract_relay.h"
-#include "edge/demo_funds_relay.h"
-#include "edge/edge_handler.h"
-#include "edge/order_funding.h"
-#include "edge/token_logon.h"
 #include "gateway/streams/stream_sessions.h"
 #include "net/address.h"
 #include "net/client/http_client.h"
@@ -20,8 +14,14 @@
 #include "net/web_handler.h"
 #include "node/config/host_port.h"
 #include "node/services/web_page.h"
-#include "relay/cluster_calls.h"
 #include "routing/demo_routes.h"
+#include "services/edge/api_relay.h"
+#include "services/edge/contract_relay.h"
+#include "services/edge/demo_funds_relay.h"
+#include "services/edge/edge_handler.h"
+#include "services/edge/order_funding.h"
+#include "services/edge/token_logon.h"
+#include "services/relay/cluster_calls.h"
 
 namespace lockstep {
 namespace {

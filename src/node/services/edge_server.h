@@ -16,7 +16,6 @@
 
 #include "base/clock.h"
 #include "base/status.h"
-#include "edge/upstream_feed.h"
 #include "gateway/api/request_traces.h"
 #include "net/client/connector.h"
 #include "net/handlers_by_loop.h"
@@ -25,12 +24,13 @@
 #include "net/web/route_table.h"
 #include "net/web/web_server.h"
 #include "node/config/exchange_config.h"
+#include "node/services/page_handler.h"
 #include "node/services/service_setup.h"
-#include "pages/page_handler.h"
-#include "relay/auth_relay.h"
 #include "routing/partition_follower.h"
 #include "routing/partition_state.h"
 #include "routing/partition_view.h"
+#include "services/edge/upstream_feed.h"
+#include "services/relay/auth_relay.h"
 
 namespace lockstep {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/operator_request.h"
 #include "event_format/event_route.h"
-#include "gateway/admin/operator_request.h"
 #include "protocol/reference_data.h"
 #include "sequencer/members/node_status.h"
 

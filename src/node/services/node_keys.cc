@@ -12,8 +12,6 @@
 #include <vector>
 
 #include "auth/feed/remote_key_source.h"
-#include "auth_service/feed_service.h"
-#include "auth_service/user_records.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/time_units.h"
@@ -26,6 +24,8 @@
 #include "protocol/registered_accounts.h"
 #include "protocol/rules.h"
 #include "sequencer/directory_lock.h"
+#include "services/auth/feed_service.h"
+#include "services/auth/user_records.h"
 
 namespace lockstep {
 namespace {

@@ -23,8 +23,6 @@
 #include "auth/key_hold.h"
 #include "auth/key_store.h"
 #include "auth/revoked_keys.h"
-#include "auth_service/auth_service.h"
-#include "auth_service/http/auth_handler.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/os/smooth_clock.h"
@@ -33,7 +31,9 @@
 #include "net/web/metrics.h"
 #include "node/config/exchange_config.h"
 #include "node/dev/exchange_dev.h"
-#include "store/log_store.h"
+#include "services/auth/auth_service.h"
+#include "services/auth/http/auth_handler.h"
+#include "services/store/log_store.h"
 
 namespace lockstep {
 

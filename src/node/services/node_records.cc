@@ -10,7 +10,7 @@
 #include "engine/records/record_table.h"
 #include "net/web_handler.h"
 #include "node/config/member_secret.h"
-#include "store/record_messages.h"
+#include "services/store/record_messages.h"
 
 namespace lockstep {
 namespace {

@@ -1,4 +1,4 @@
-// Connects the route for the services' records (store/record_handler.h) to a node's threads.
+// Connects the route for the services' records (services/store/record_handler.h) to a node's threads.
 //
 // Lifetime: destroy it after the loop and the engine's thread have stopped.
 // Threads: Serve runs on the engine's thread, a link on any thread but the loop.
@@ -22,8 +22,8 @@
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"
 #include "node/config/exchange_config.h"
-#include "store/log_store.h"
-#include "store/record_handler.h"
+#include "services/store/log_store.h"
+#include "services/store/record_handler.h"
 
 namespace lockstep {
 

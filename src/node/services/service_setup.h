@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "auth_service/auth_service.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "net/tls/server_certificate.h"
@@ -15,6 +14,7 @@
 #include "net/web/trusted_proxies.h"
 #include "net/web/web_limits.h"
 #include "net/web/web_server.h"
+#include "services/auth/auth_service.h"
 
 namespace lockstep {
 

@@ -7,7 +7,7 @@
 
 #include "net/web/route_table.h"
 #include "node/config/exchange_config.h"
-#include "pages/page_handler.h"
+#include "node/services/page_handler.h"
 
 namespace lockstep {
 

@@ -18,10 +18,6 @@
 #include <utility>
 #include <vector>
 
-#include "backup/backup_client.h"
-#include "backup/backup_manifest.h"
-#include "backup/restore.h"
-#include "backup/shipping/log_follower.h"
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
@@ -38,6 +34,10 @@
 #include "node/services/member_key.h"
 #include "node/services/service_setup.h"
 #include "node/standby/standby_log.h"
+#include "recovery/backup/backup_client.h"
+#include "recovery/backup/backup_manifest.h"
+#include "recovery/backup/restore.h"
+#include "recovery/backup/shipping/log_follower.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"

@@ -1,5 +1,5 @@
 // A standby's base copy: a member's history and snapshot, and the log from that snapshot to the end
-// of the history. It is installed like a backup, all or nothing (backup/restore.h).
+// of the history. It is installed like a backup, all or nothing (recovery/backup/restore.h).
 //
 // Threads: one per data directory.
 #pragma once
@@ -10,12 +10,12 @@
 #include <optional>
 #include <vector>
 
-#include "backup/backup_client.h"
-#include "backup/backup_manifest.h"
-#include "backup/shipping/log_follower.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "node/config/exchange_config.h"
+#include "recovery/backup/backup_client.h"
+#include "recovery/backup/backup_manifest.h"
+#include "recovery/backup/shipping/log_follower.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {

@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "backup/backup_manifest.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
@@ -26,6 +25,7 @@
 #include "node/standby/base_copy.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_sequencer.h"
+#include "recovery/backup/backup_manifest.h"
 #include "sequencer/members/identity_rule.h"
 #include "sequencer/members/node_status.h"
 

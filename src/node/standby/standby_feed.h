@@ -15,9 +15,9 @@
 #include <thread>
 #include <vector>
 
-#include "backup/shipping/log_follower.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "recovery/backup/shipping/log_follower.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"
 

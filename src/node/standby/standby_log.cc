@@ -18,11 +18,11 @@
 #include <utility>
 #include <vector>
 
-#include "backup/shipping/log_chunk.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
+#include "recovery/backup/shipping/log_chunk.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {

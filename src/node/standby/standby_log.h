@@ -11,10 +11,10 @@
 #include <memory>
 #include <string>
 
-#include "backup/shipping/log_chunk.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "log_replay/log_source.h"
+#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/replay/log_source.h"
 
 namespace lockstep {
 

@@ -9,14 +9,14 @@
 #include <string>
 #include <string_view>
 
-#include "backup/shipping/log_chunk.h"
 #include "base/logging.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
-#include "log_replay/replayer.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/standby/standby_log.h"
+#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/replay/replayer.h"
 
 namespace lockstep {
 namespace {

@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <string>
 
-#include "backup/shipping/log_chunk.h"
 #include "base/state_machine.h"
 #include "base/status.h"
+#include "recovery/backup/shipping/log_chunk.h"
 
 namespace lockstep {
 

@@ -8,7 +8,6 @@
 #include <string>
 #include <utility>
 
-#include "backup/shipping/log_chunk.h"
 #include "base/exit_codes.h"
 #include "base/leadership.h"
 #include "base/logging.h"
@@ -18,6 +17,7 @@
 #include "base/time_units.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
+#include "recovery/backup/shipping/log_chunk.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/kept_snapshots.h"
 #include "sequencer/snapshot_gate.h"

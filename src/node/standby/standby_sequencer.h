@@ -16,7 +16,6 @@
 #include <span>
 #include <string>
 
-#include "backup/shipping/log_chunk.h"
 #include "base/clock.h"
 #include "base/leadership.h"
 #include "base/os/posix_file.h"
@@ -25,6 +24,7 @@
 #include "base/threads/waker.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
+#include "recovery/backup/shipping/log_chunk.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/snapshot_gate.h"
 #include "sequencer/snapshot_keeper.h"

@@ -1,0 +1,112 @@
+#include "admin/audited_actions.h"
+
+#include <utility>
+
+#include "admin/actions/admin_error.h"
+#include "admin/operator_request.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+AuditedActions::AuditedActions(const Dependencies& deps)
+    : keys_(deps.keys),
+      endpoint_(deps.endpoint),
+      authorization_(deps.keys, deps.clock),
+      audit_(deps.audit, deps.loop, deps.clock) {}
+
+void AuditedActions::Reject(HttpResponder& responder, const ApiError& error) {
+  HttpReply reply;
+  reply.status = error.status;
+  AppendErrorJson(reply.body, error);
+  if (!error.allow.empty()) {
+    reply.headers.emplace_back("Allow", error.allow);
+  }
+  responder.Send(std::move(reply));
+}
+
+ApiError AuditedActions::ErrorOf(const Status& status) {
+  ErrorKind kind = ErrorKind::kUnsupportedOperation;
+  if (status.code() == StatusCode::kInvalidArgument) {
+    kind = ErrorKind::kInvalidParameter;
+  } else if (status.code() == StatusCode::kUnavailable) {
+    kind = ErrorKind::kDisconnected;
+  }
+  ApiError error = MakeError(kind);
+  error.message = status.message();
+  return error;
+}
+
+void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
+                           HttpResponder& responder, std::uint32_t roles,
+                           const OnAdmitted& on_admitted) {
+  OperatorRequest received(request, name, endpoint_, authorization_, no_symbols_, roles);
+  const auto reject = [&](const ApiError& error) {
+    if (const auto key = keys_.Find(received.attempt().api_key)) {
+      AuditAttempt rejected = received.attempt();
+      rejected.account = key->account;
+      audit_.RecordRejection(rejected, error);
+    }
+    Reject(responder, error);
+  };
+  if (!received.identity()) {
+    return reject(received.identity().error());
+  }
+  on_admitted(received.reader(), received.attempt(), reject);
+}
+
+void AuditedActions::Show(std::string_view name, const HttpRequest& request,
+                          HttpResponder& responder,
+                          const std::function<void(ParameterReader&)>& respond,
+                          std::uint32_t roles) {
+  Admit(name, request, responder, roles,
+        [&](ParameterReader& reader, const AuditAttempt& /*attempt*/, const RejectFn& /*refuse*/) {
+          respond(reader);
+        });
+}
+
+void AuditedActions::Run(std::string_view name, const HttpRequest& request,
+                         const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
+                         std::uint32_t roles) {
+  Admit(name, request, *responder, roles,
+        [&](ParameterReader& reader, const AuditAttempt& attempt, const RejectFn& reject) {
+          Task task = prepare(reader);
+          reader.CheckAllRead();
+          if (reader.failed()) {
+            return reject(*reader.error());
+          }
+          audit_.Announce(attempt, [this, name, task = std::move(task),
+                                    responder](const Result<std::uint64_t>& number) {
+            if (number) {
+              Execute(name, task, *number, responder);
+            } else {
+              Reject(*responder,
+                     MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message()));
+            }
+          });
+        });
+}
+
+void AuditedActions::Execute(std::string_view name, const Task& task, std::uint64_t intent,
+                             const std::shared_ptr<HttpResponder>& responder) {
+  task([this, name, intent, responder](const Result<std::string>& done) {
+    if (!done) {
+      const ApiError error = ErrorOf(done.error());
+      audit_.Conclude(
+          {.intent = intent, .result = "REFUSED", .code = error.code, .reason = error.message});
+      return Reject(*responder, error);
+    }
+    audit_.Conclude({.intent = intent, .result = "DONE"});
+    HttpReply reply;
+    JsonWriter response(reply.body);
+    response.BeginObject();
+    response.Field("act", name);
+    response.Field("audit", intent);
+    if (!done->empty()) {
+      response.Raw(*done);
+    }
+    response.EndObject();
+    responder->Send(std::move(reply));
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,73 @@
+// Admin actions that are not engine commands. Requests are signed as in the Binance API, need
+// kPermissionAdmin, and are written to the audit log before they execute.
+//
+// Lifetime: must outlive the actions it has announced, so stop the audit log before destroying it.
+// Threads: the given loop; actions may complete on it later.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "admin/admin_audit.h"
+#include "audit/audit_log.h"
+#include "auth/key_store.h"
+#include "base/clock.h"
+#include "base/status.h"
+#include "gateway/api/authorization.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep {
+
+class AuditedActions {
+ public:
+  struct Dependencies {
+    const Clock& clock;
+    const KeyStore& keys;
+    AuditLog& audit;
+    IoThread& loop;
+    std::uint64_t endpoint;  // part of the request id; unique to each handler
+  };
+  explicit AuditedActions(const Dependencies& deps);
+
+  // Called once, on the loop, with the outcome. The string holds the response's JSON members,
+  // without braces, and may be empty.
+  using Finish = std::function<void(const Result<std::string>&)>;
+  using Task = std::function<void(Finish)>;
+  // Parses the action's parameters, and returns the task to run.
+  using Prepare = std::function<Task(ParameterReader&)>;
+  // `name` must be a string literal. Each of `roles` suffices instead of ADMIN.
+  void Run(std::string_view name, const HttpRequest& request,
+           const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
+           std::uint32_t roles = 0);
+
+  // Serves a read-only request, which is audited only if it is rejected. `respond` is called
+  // synchronously, or not at all.
+  void Show(std::string_view name, const HttpRequest& request, HttpResponder& responder,
+            const std::function<void(ParameterReader&)>& respond, std::uint32_t roles = 0);
+
+  static void Reject(HttpResponder& responder, const ApiError& error);
+  [[nodiscard]] static ApiError ErrorOf(const Status& status);
+
+ private:
+  using RejectFn = std::function<void(const ApiError&)>;
+  using OnAdmitted = std::function<void(ParameterReader&, const AuditAttempt&, const RejectFn&)>;
+  // Calls `on_admitted` if the sender is authorized, and otherwise rejects the request.
+  void Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
+             std::uint32_t roles, const OnAdmitted& on_admitted);
+  // Called once the intent is in the audit log.
+  void Execute(std::string_view name, const Task& task, std::uint64_t intent,
+               const std::shared_ptr<HttpResponder>& responder);
+
+  const KeyStore& keys_;
+  const std::uint64_t endpoint_;
+  const ReferenceData no_symbols_;  // no parameter names a symbol
+  Authorization authorization_;
+  AdminAudit audit_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,106 @@
+#include "apps/deploy/layout/exchange_directory.h"
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <system_error>
+
+#include "apps/deploy/layout/host_bundle.h"
+#include "auth/crypto/private_file.h"
+#include "base/os/plain_text.h"
+#include "base/os/posix_file.h"
+#include "base/status.h"
+#include "base/strings.h"
+
+namespace lockstep::setup {
+namespace {
+
+constexpr char kServiceKeysFolder[] = "/service-keys";
+
+}  // namespace
+
+const ServiceKey* ExchangeDirectory::FindServiceKey(const std::string& name,
+                                                    std::int64_t generation) const {
+  const auto key = service_keys.find(name);
+  return key == service_keys.end() || key->second.generation < generation ? nullptr : &key->second;
+}
+
+BackupKeys ExchangeDirectory::NewestBackupKeys() const {
+  BackupKeys newest;
+  for (const auto& [host, bundle] : bundles) {
+    if (const auto keys = bundle.files.find(kBundledBackupKey);
+        keys != bundle.files.end() && keys->second.size() > newest.bytes.size()) {
+      newest = {.bytes = keys->second, .generation = bundle.secrets.backup};
+    }
+  }
+  return newest;
+}
+
+Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
+  const auto certificate = ReadTextFile(directory + "/ca.pem");
+  const auto key = ReadTextFile(directory + "/ca.key");
+  if (!certificate || !key) {
+    return Error(StatusCode::kInvalidArgument, (key ? certificate : key).error().message());
+  }
+  ExchangeDirectory exchange;
+  exchange.authority = {.certificate = *certificate, .key = *key};
+  std::error_code ignored;
+  for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) {
+    const std::string name = entry.path().filename();
+    if (!name.starts_with('.') &&
+        std::filesystem::exists(entry.path() / kBundleManifest, ignored)) {
+      LOCKSTEP_ASSIGN_OR_RETURN(exchange.bundles[name], ReadBundle(entry.path()));
+    }
+  }
+  if (exchange.bundles.empty()) {
+    return Error(StatusCode::kInvalidArgument, directory + " has no bundles");
+  }
+  exchange.id = exchange.bundles.begin()->second.cluster_id;
+  const std::string backup_keys = exchange.NewestBackupKeys().bytes;
+  const auto agrees = [&](const TextsByName::value_type& file) {
+    return file.first == kBundledBackupKey
+               ? backup_keys.ends_with(file.second)
+               : exchange.shared.insert(file).first->second == file.second;
+  };
+  for (const auto& [host, bundle] : exchange.bundles) {
+    for (const char* name : {kBundledMasterKey, kBundledFirstRecords, kBundledBackupKey}) {
+      const auto file = bundle.files.find(name);
+      if (bundle.cluster_id != exchange.id || (file != bundle.files.end() && !agrees(*file))) {
+        return Error(
+            StatusCode::kInvalidArgument,
+            directory + "/" + host + " belongs to another exchange, or has another " + name);
+      }
+    }
+  }
+  for (const auto& entry :
+       std::filesystem::directory_iterator(directory + kServiceKeysFolder, ignored)) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(entry.path()));
+    TextsByName fields = ParseFields(text);
+    exchange.service_keys[entry.path().filename()] = {
+        .user = fields["USER"],
+        .account = fields["ACCOUNT"],
+        .api_key = fields["LOCKSTEP_API_KEY"],
+        .secret = fields["LOCKSTEP_API_SECRET"],
+        .generation = LeadingNumber<std::int64_t>(fields["GENERATION"]),
+        .has_predecessors = fields["HAS_PREDECESSORS"] == "1"};
+  }
+  return exchange;
+}
+
+Status SaveServiceKey(const std::string& directory, const std::string& name,
+                      const ServiceKey& key) {
+  const std::string folder = directory + kServiceKeysFolder;
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(folder));
+  std::error_code ignored;  // the directory around it is private too
+  std::filesystem::permissions(folder, std::filesystem::perms::owner_all, ignored);
+  return WritePrivateFile(
+      folder + "/" + name,
+      AsBytes(FieldsText({{"USER", key.user},
+                          {"ACCOUNT", key.account},
+                          {"LOCKSTEP_API_KEY", key.api_key},
+                          {"LOCKSTEP_API_SECRET", key.secret},
+                          {"GENERATION", std::to_string(key.generation)},
+                          {"HAS_PREDECESSORS", key.has_predecessors ? "1" : "0"}})));
+}
+
+}  // namespace lockstep::setup

@@ -1,0 +1,58 @@
+// The operator's directory: an exchange's secrets, and each host's bundle as it was last installed.
+//
+// Shape: docs/production.md, "The files".
+// Errors: kInvalidArgument for a missing or damaged file; kIoError.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "apps/deploy/layout/cluster_authority.h"
+#include "apps/deploy/layout/host_bundle.h"
+#include "base/status.h"
+
+namespace lockstep::setup {
+
+// The layout that was last applied. A directory of `init` with options has none at first.
+inline constexpr char kAppliedLayout[] = "applied.toml";
+inline constexpr char kCoordinatorKeyName[] = "coordinator";
+
+using BundlesByHost = std::map<std::string, HostBundle>;
+
+// The API key of the Coordinators, or of one feed.
+struct ServiceKey {
+  std::string user;
+  std::string account;
+  std::string api_key;
+  std::string secret;
+  std::int64_t generation = 1;
+  bool has_predecessors = false;  // the user's older keys may still work
+};
+
+// The contents of backup.key: the newest key, and then the earlier ones.
+struct BackupKeys {
+  std::string bytes;  // empty: backups have never been encrypted
+  std::int64_t generation = 1;
+};
+
+struct ExchangeDirectory {
+  std::string id;
+  PemPair authority;
+  // What a new host gets: the Auth service's first files.
+  TextsByName shared;
+  std::map<std::string, ServiceKey> service_keys;  // by name
+  BundlesByHost bundles;
+
+  // Returns null if the key must be created, or be replaced to reach that generation.
+  [[nodiscard]] const ServiceKey* FindServiceKey(const std::string& name,
+                                                 std::int64_t generation) const;
+  // During a rotation, only some hosts have them.
+  [[nodiscard]] BackupKeys NewestBackupKeys() const;
+};
+
+[[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);
+[[nodiscard]] Status SaveServiceKey(const std::string& directory, const std::string& name,
+                                    const ServiceKey& key);
+
+}  // namespace lockstep::setup

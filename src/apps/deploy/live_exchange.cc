@@ -1,0 +1,235 @@
+#include "apps/deploy/live_exchange.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <expected>
+#include <optional>
+#include <string_view>
+#include <thread>
+
+#include "admin/api/operator_client.h"
+#include "apps/admin/admin_reads.h"
+#include "apps/deploy/host_system.h"
+#include "apps/deploy/layout/change_rules.h"
+#include "apps/deploy/service_keys.h"
+#include "base/clock.h"
+#include "base/os/shell_command.h"
+#include "base/time_units.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "net/http_request.h"
+#include "net/tls/trust.h"
+#include "node/cluster/cluster_survey.h"
+#include "protocol/rules.h"
+#include "protocol/text/json_reader.h"
+#include "sequencer/members/node_status.h"
+
+namespace lockstep::setup {
+namespace {
+
+Status NotYet(std::string why) { return {StatusCode::kUnavailable, std::move(why)}; }
+
+std::optional<NodeStatus> StatusOfHost(const PlannedHost& host) {
+  MemberAddresses addresses;
+  addresses.rest = host.Url("https", kRestPort);
+  return QueryNode(addresses).status;
+}
+
+// Empty unless the server responds with 200.
+std::string PublicBody(const std::string& url, std::string_view path) {
+  constexpr std::int64_t kTimeoutMs = 3'000;
+  const auto response = RestClient(url).Send(MakePublicRequest(path), kTimeoutMs);
+  return response && response->status == kHttpOk ? response->body : "";
+}
+
+// A Coordinator, or else a node of the home cluster.
+Result<std::string> FindAdminAddress(const Layout& layout) {
+  const bool has_map = layout.HasCoordinators();
+  for (const PlannedHost& host : has_map ? layout.HostsWith(&PlannedHost::runs_coordinator)
+                                         : layout.MembersOf(layout.home())) {
+    std::string url = host.Url("https", has_map ? kCoordinatorPort : kRestPort);
+    if (!PublicBody(url, has_map ? "/healthz" : "/leaderz").empty()) {
+      return url;
+    }
+  }
+  return std::unexpected(NotYet(has_map ? "no Coordinator is ready" : "no member leads"));
+}
+
+// Returns the leader's address.
+Result<std::string> FindClusterLeader(const std::vector<PlannedHost>& nodes) {
+  for (const PlannedHost& host : nodes) {
+    const auto status = StatusOfHost(host);
+    if (status && status->takes_commands) {
+      return status->rules >= kRulesOfRecords
+                 ? Result<std::string>(host.Url("https", kRestPort))
+                 : std::unexpected(
+                       NotYet("cluster " + host.cluster + " has not activated rules 9"));
+    }
+  }
+  return std::unexpected(
+      NotYet("cluster " + nodes.front().cluster + " has no leader that knows the operator's key"));
+}
+
+// The hosts of both layouts, because an interrupted change may have replaced some.
+std::vector<PlannedHost> NodesInEither(const Layout& applied, const Layout& layout,
+                                       const std::string& cluster) {
+  std::vector<PlannedHost> nodes = layout.NodesOf(cluster);
+  std::ranges::stable_partition(
+      nodes, [&](const PlannedHost& host) { return applied.FindHost(host.name) != nullptr; });
+  for (const PlannedHost& host : applied.NodesOf(cluster)) {
+    if (layout.FindHost(host.name) == nullptr) {
+      nodes.push_back(host);
+    }
+  }
+  return nodes;
+}
+
+}  // namespace
+
+Result<LiveExchange> LiveExchange::Open(const std::string& directory, int wait_s) {
+  const auto keys = ReadKeysFile(directory + "/keys.json");
+  if (!keys) {
+    return Error(StatusCode::kInvalidArgument, keys.error().message());
+  }
+  LOCKSTEP_RETURN_IF_ERROR(TrustOnly(directory + "/ca.pem"));
+  SetStatusKey(keys->admin);
+  return LiveExchange(directory, keys->admin, wait_s);
+}
+
+Status LiveExchange::Await(const std::function<Status()>& attempt) const {
+  constexpr std::int64_t kQuietNs = 10 * kNsPerSecond;
+  const SystemClock clock;
+  const std::int64_t began_ns = clock.MonotonicNs();
+  for (bool has_said = false;;) {
+    Status status = attempt();
+    const std::int64_t waited_ns = clock.MonotonicNs() - began_ns;
+    if (status.code() != StatusCode::kUnavailable || waited_ns >= wait_s_ * kNsPerSecond) {
+      return status;
+    }
+    if (waited_ns >= kQuietNs && !std::exchange(has_said, true)) {
+      fmt::print(stderr, "waiting up to {} s: {}\n", wait_s_, status.message());
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  }
+}
+
+std::set<std::string> LiveExchange::Serving(const std::vector<PlannedHost>& nodes) {
+  std::vector<std::pair<const PlannedHost*, NodeStatus>> seen;
+  std::optional<std::int64_t> committed;
+  for (const PlannedHost& host : nodes) {
+    if (auto status = StatusOfHost(host); status && status->phase == NodePhase::kServing) {
+      committed = status->takes_commands ? status->committed : committed;
+      seen.emplace_back(&host, std::move(*status));
+    }
+  }
+  std::set<std::string> serving;
+  if (!committed) {
+    return serving;
+  }
+  // A follower has had time to apply what the leader had committed, unless it is behind or cut off.
+  std::this_thread::sleep_for(std::chrono::milliseconds(300));
+  for (const auto& [host, before] : seen) {
+    const auto now = StatusOfHost(*host);
+    if (now && now->applied >= *committed && !now->is_held && now->log_doubt.empty() &&
+        (now->leader >= 0 || host->IsStandby())) {
+      serving.insert(host->name);
+    }
+  }
+  return serving;
+}
+
+Result<LiveState> LiveExchange::Survey(const Layout& applied, const Layout& layout) const {
+  LiveState live;
+  LOCKSTEP_RETURN_IF_ERROR(Await([&] { return SurveyOnce(applied, layout, live = {}); }));
+  return live;
+}
+
+Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
+                                LiveState& live) const {
+  for (const PlannedCluster& cluster : applied.clusters) {
+    if (layout.FindCluster(cluster.name) == nullptr) {
+      continue;
+    }
+    const std::vector<PlannedHost> nodes = NodesInEither(applied, layout, cluster.name);
+    for (const PlannedHost& host : nodes) {
+      const auto status = host.IsStandby() ? StatusOfHost(host) : std::nullopt;
+      if (status && status->takes_commands) {
+        return RefusePromoted(host);
+      }
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, FindClusterLeader(nodes));
+    live.serving.merge(Serving(nodes));
+    if (cluster.name == applied.home()) {
+      LOCKSTEP_RETURN_IF_ERROR(ReadHome(leader, live));
+    }
+    const std::string contracts = PublicBody(leader, "/fapi/v1/exchangeInfo");
+    for (const PlannedMarket& market : layout.markets) {
+      if (contracts.contains(R"("pair":")" + market.terms.Symbol() + '"')) {
+        live.contracts.insert(market.terms.Symbol() + ".P");
+      }
+    }
+  }
+  if (!layout.HasCoordinators()) {
+    return Status::Ok();
+  }
+  // An interrupted change may have started the first Coordinators, or replaced the only one.
+  auto address = FindAdminAddress(layout);
+  if (!address && applied.HasCoordinators()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(address, FindAdminAddress(applied));
+  }
+  if (address) {
+    const auto map = ParsePartitionMap(PublicBody(*address, "/coordinator/v1/map"));
+    if (!map) {
+      return NotYet(*address + " shows no map");
+    }
+    live.map = *map;
+  }
+  return Status::Ok();
+}
+
+Status LiveExchange::ReadHome(const std::string& leader, LiveState& live) const {
+  OperatorClient client(leader, key_);
+  const auto read = [&](std::string_view path, const auto& take) {
+    const auto response = RequireOk(client.Send(RestMethod::kGet, path, {}));
+    const auto document = ParseJson(response ? response->body : "");
+    if (!document.IsArray()) {
+      return NotYet(leader + ": " + (response ? "no list" : response.error().message()));
+    }
+    for (const auto& element : document.GetArray()) {
+      JsonReader row(element);
+      take(row);
+    }
+    return Status::Ok();
+  };
+  LOCKSTEP_RETURN_IF_ERROR(read("/admin/v1/assets", [&](JsonReader& row) {
+    live.assets[std::string(row.Text("asset"))] = {.id = row.Number("assetId"),
+                                                   .scale = row.Number("scale")};
+    row.Take("formerNames", live.former_assets);
+  }));
+  return read("/admin/v1/symbols", [&](JsonReader& row) {
+    live.symbol_ids[std::string(row.Text("symbol"))] = row.Number("symbolId");
+  });
+}
+
+Status LiveExchange::Administer(const Layout& layout, const AdminWords& words) const {
+  return Await([&]() -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto address, FindAdminAddress(layout));
+    std::string command = fmt::format("{} --ca {} admin --http {} --keys {}", OwnProgramWord(),
+                                      ShellWord(directory_ + "/ca.pem"), ShellWord(address),
+                                      ShellWord(directory_ + "/keys.json"));
+    for (const std::string& word : words) {
+      command += " " + ShellWord(word);
+    }
+    const auto output = RunShell(command);
+    if (output || (words[1] == "create" && output.error().message().contains("code -9003"))) {
+      return Status::Ok();
+    }
+    const std::string& why = output.error().message();
+    return why.contains("HTTP 400") || why.contains("REFUSED") ? output.error() : NotYet(why);
+  });
+}
+
+}  // namespace lockstep::setup

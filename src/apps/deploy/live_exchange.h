@@ -1,0 +1,48 @@
+// Asks a running exchange about its state, and sends it `lockstep admin` commands.
+//
+// Errors: kUnavailable says which part does not respond.
+// Threads: the main thread, before any other starts.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "apps/deploy/layout/layout.h"
+#include "apps/deploy/layout/live_state.h"
+#include "apps/deploy/layout/market_plan.h"
+#include "base/status.h"
+#include "client/credentials.h"
+
+namespace lockstep::setup {
+
+class LiveExchange {
+ public:
+  // kInvalidArgument: a file of the operator's directory is missing or malformed.
+  [[nodiscard]] static Result<LiveExchange> Open(const std::string& directory, int wait_s);
+
+  // Repeats `attempt` while it returns kUnavailable, for as long as the operator allows.
+  Status Await(const std::function<Status()>& attempt) const;
+
+  // The names of those among one cluster's hosts whose nodes have caught up with its leader.
+  [[nodiscard]] static std::set<std::string> Serving(const std::vector<PlannedHost>& nodes);
+  // Waits until each cluster of `applied` has a leader. Also asks the hosts that `layout` adds.
+  [[nodiscard]] Result<LiveState> Survey(const Layout& applied, const Layout& layout) const;
+  // Repeats the command until it succeeds or is refused. Something that exists counts as created.
+  Status Administer(const Layout& layout, const AdminWords& words) const;
+
+ private:
+  LiveExchange(std::string directory, Credentials key, int wait_s)
+      : directory_(std::move(directory)), key_(std::move(key)), wait_s_(wait_s) {}
+  Status SurveyOnce(const Layout& applied, const Layout& layout, LiveState& live) const;
+  Status ReadHome(const std::string& leader, LiveState& live) const;
+
+  std::string directory_;
+  Credentials key_;
+  std::int64_t wait_s_;
+};
+
+}  // namespace lockstep::setup

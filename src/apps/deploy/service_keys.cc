@@ -1,0 +1,73 @@
+#include "apps/deploy/service_keys.h"
+
+#include <fmt/format.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <system_error>
+
+#include "apps/deploy/layout/bundle_maker.h"
+#include "apps/deploy/layout/exchange_directory.h"
+#include "apps/deploy/layout/host_bundle.h"
+#include "base/hex.h"
+#include "base/os/shell_command.h"
+#include "base/status.h"
+#include "base/strings.h"
+
+namespace lockstep::setup {
+
+// Nobody knows the user's password. The name is random, so that no customer can have taken it.
+Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& name,
+                                    std::int64_t generation, const ServiceKey* old) {
+  const bool is_coordinator = name == kCoordinatorKeyName;
+  const std::string user = old != nullptr ? old->user
+                                          : (is_coordinator ? "coordinator-" : "feed-") +
+                                                HexEncode(AsBytes(RandomBytes(4)));
+  std::string script = fmt::format(
+      "{0} key create {1} --permissions {2} --label {3} && {0} key list {1}", auth.start,
+      ShellWord(user), is_coordinator ? "READ,ADMIN" : "FEED", ShellWord(name));
+  if (old == nullptr) {
+    script = fmt::format("head -c 24 /dev/urandom | base64 | {} user create {}{} && {}", auth.start,
+                         user, is_coordinator ? " --operator" : "", script);
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto output, auth.run(script));
+  TextsByName printed = ParseFields(output);
+  constexpr std::string_view kAccount = " account=";
+  const std::size_t account = output.rfind(kAccount);
+  if (account == std::string::npos || printed["LOCKSTEP_API_SECRET"].empty()) {
+    return Error(StatusCode::kIoError, "`lockstep auth` has printed no key for " + name);
+  }
+  return ServiceKey{.user = user,
+                    .account = std::to_string(
+                        LeadingNumber<std::uint64_t>(output.substr(account + kAccount.size()))),
+                    .api_key = printed["LOCKSTEP_API_KEY"],
+                    .secret = printed["LOCKSTEP_API_SECRET"],
+                    .generation = generation,
+                    .has_predecessors = old != nullptr};
+}
+
+Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto list,
+                            auth.run(auth.start + " key list " + ShellWord(key.user)));
+  for (const std::string_view line : SplitAt(list, '\n')) {
+    const std::size_t end = line.find(" account=");
+    if (const std::string listed(line.substr(0, end));
+        end != std::string_view::npos && listed != key.api_key) {
+      if (const auto revoked = auth.run(auth.start + " key revoke " + ShellWord(listed));
+          !revoked) {
+        return revoked.error();
+      }
+    }
+  }
+  return Status::Ok();
+}
+
+std::string OwnProgramWord() {
+  std::error_code ignored;  // the shell reports a missing program
+  return ShellWord(std::filesystem::read_symlink("/proc/self/exe", ignored).string());
+}
+
+}  // namespace lockstep::setup

@@ -1,0 +1,28 @@
+// Creates and revokes the API keys of Coordinators and feeds, through `lockstep auth`.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "apps/deploy/layout/exchange_directory.h"
+#include "base/status.h"
+
+namespace lockstep::setup {
+
+struct AuthCommand {
+  std::string start;  // with the options that find the store
+  // RunShell, or its equal on another host.
+  std::function<Result<std::string>(const std::string& script)> run;
+};
+
+// Adds a key to the user of `old`, or to a new user if `old` is null.
+[[nodiscard]] Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& name,
+                                                  std::int64_t generation, const ServiceKey* old);
+// Revokes all other keys of the key's user, also those that an interrupted run has left.
+[[nodiscard]] Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key);
+
+// This executable, as one word of a script.
+[[nodiscard]] std::string OwnProgramWord();
+
+}  // namespace lockstep::setup

@@ -1,0 +1,262 @@
+#include "apps/import/import_steps.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <thread>
+#include <vector>
+
+#include "admin/imports/opening_plan.h"
+#include "base/hex.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kUnknownAccountCode = -9001;
+constexpr std::int64_t kSecondOperatorCode = -9022;
+// A request's body has 64 KiB, and an escaped character takes three bytes.
+constexpr std::size_t kMaxEncodedBatchBytes = std::size_t{48} << 10U;
+// For a new account to reach the leader, or a new asset all clusters.
+constexpr int kMaxSpreadAttempts = 150;
+constexpr std::chrono::milliseconds kSpreadPause{200};
+
+struct ImportBatch {
+  std::string text = {};
+  std::size_t rows = 0;
+};
+
+std::vector<ImportBatch> SplitIntoBatches(const std::vector<std::string>& rows, char separator) {
+  std::vector<ImportBatch> batches;
+  std::size_t bytes = 0;
+  for (const std::string& row : rows) {
+    const std::size_t encoded = RestParameters().Add("", row).text().size() + 2;
+    bytes += encoded;
+    if (batches.empty() || batches.back().rows == kMaxImportBatchRows ||
+        bytes > kMaxEncodedBatchBytes) {
+      batches.emplace_back();
+      bytes = encoded;
+    }
+    ImportBatch& batch = batches.back();
+    batch.text.append(batch.rows++ == 0 ? 0 : 1, separator).append(row);
+  }
+  return batches;
+}
+
+Status StatusOfCall(const std::string& what, const Result<std::string>& body) {
+  return body ? Status::Ok()
+              : Status(StatusCode::kUnavailable, what + ": " + body.error().message());
+}
+
+}  // namespace
+
+// After a lost response, the repeat is refused. So the exchange's lists decide, not the response.
+Status ImportSteps::CreateAsset(const AssetInfo& asset) {
+  const auto response = venue_.send(RestMethod::kPost, "/admin/v1/asset",
+                                    RestParameters()
+                                        .Add("asset", asset.name)
+                                        .Add("scale", static_cast<std::uint64_t>(asset.scale))
+                                        .Add("assetId", asset.id.value()));
+  const auto body = BodyOfSuccess(response);
+  if (body && !body->contains("\"complete\":false")) {
+    return Status::Ok();
+  }
+  for (int attempt = 0; response && attempt < (body ? kMaxSpreadAttempts : 1); ++attempt) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const ExchangeFacts now, ReadListings(venue_));
+    const auto has_it = [&](const auto& one) { return one.second.assets.contains(asset.name); };
+    if (std::ranges::all_of(now.clusters, has_it) &&
+        now.assets.at(asset.name).scale == asset.scale) {
+      return Status::Ok();
+    }
+    std::this_thread::sleep_for(kSpreadPause);
+  }
+  return {StatusCode::kUnavailable,
+          asset.name + ": " + (body ? "a cluster lacks it: " + *body : body.error().message())};
+}
+
+Status ImportSteps::CreateMarket(const PlannedListings::Market& market) {
+  RestParameters parameters = market.parameters;
+  if (!parameters.text().empty()) {
+    parameters.Add("symbolId", market.id);
+    if (venue_.map) {
+      parameters.Add("cluster", market.cluster);
+    }
+    const auto response = venue_.send(RestMethod::kPost, "/admin/v1/symbol", parameters);
+    const auto body = BodyOfSuccess(response);
+    if (body || !response) {
+      return StatusOfCall(market.symbol, body);
+    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const ExchangeFacts now, ReadListings(venue_));
+    if (!now.clusters.at(market.cluster).symbols.contains(market.symbol)) {
+      return StatusOfCall(market.symbol, body);
+    }
+  }
+  if (!venue_.map) {
+    return Status::Ok();
+  }
+  return StatusOfCall(market.symbol,
+                      BodyOfSuccess(venue_.send(RestMethod::kPut, "/coordinator/v1/placement",
+                                                RestParameters()
+                                                    .Add("symbol", market.symbol)
+                                                    .Add("symbolId", market.id)
+                                                    .Add("cluster", market.cluster))));
+}
+
+Status ImportSteps::CreateListings(const PlannedListings& planned) {
+  std::uint64_t done = 0;
+  for (const AssetInfo& asset : planned.new_assets) {
+    LOCKSTEP_RETURN_IF_ERROR(CreateAsset(asset));
+    facts_.assets.emplace(asset.name, asset);
+    output_.progress("assets", ++done, planned.new_assets.size());
+  }
+  done = 0;
+  for (const PlannedListings::Market& market : planned.new_markets) {
+    LOCKSTEP_RETURN_IF_ERROR(CreateMarket(market));
+    output_.progress("markets", ++done, planned.new_markets.size());
+  }
+  return Status::Ok();
+}
+
+Status ImportSteps::SendUsers(const std::string& users, bool renews_codes) {
+  const auto body = BodyOfSuccess(venue_.send(RestMethod::kPost, "/auth/v1/import",
+                                              RestParameters()
+                                                  .Add("name", options_.name)
+                                                  .Add("codeDays", options_.code_days)
+                                                  .Add("newCodes", renews_codes ? "true" : "false")
+                                                  .Add("users", users)));
+  return StatusOfCall("users", body ? TakeListedUsers(*body, facts_) : body);
+}
+
+Status ImportSteps::CreateUsers(const PlannedCustomers& planned, CodeFile& codes) {
+  std::vector<std::string> created;
+  std::vector<std::string> renewed;
+  for (const std::string& name : planned.users) {
+    const auto known = facts_.users.find(name);
+    if (known == facts_.users.end()) {
+      created.push_back(name + ":" + codes.CodeForNewUser(name));
+    } else if (options_.renews_codes && known->second.awaits_code &&
+               !codes.HasValidCode(known->second)) {
+      renewed.push_back(name + ":" + codes.ReplaceCode(name));
+    }
+  }
+  LOCKSTEP_RETURN_IF_ERROR(codes.Save());
+  for (const bool renews : {false, true}) {
+    const std::vector<std::string>& rows = renews ? renewed : created;
+    std::uint64_t done = 0;
+    for (const ImportBatch& batch : SplitIntoBatches(rows, ',')) {
+      LOCKSTEP_RETURN_IF_ERROR(SendUsers(batch.text, renews));
+      output_.progress(renews ? "new codes" : "users", done += batch.rows, rows.size());
+    }
+  }
+  codes.Confirm(facts_.users);
+  LOCKSTEP_RETURN_IF_ERROR(codes.Save());
+  for (const std::string& name : planned.users) {
+    const auto known = facts_.users.find(name);
+    if (known == facts_.users.end() || known->second.import_name != options_.name) {
+      return {StatusCode::kUnavailable,
+              "somebody else has taken the name " + name +
+                  " during the import. Nothing was credited: choose another name"};
+    }
+  }
+  return Status::Ok();
+}
+
+Status ImportSteps::SendBatch(const char* path, const RestParameters& parameters) {
+  for (int attempt = 1;; ++attempt) {
+    const auto response = venue_.send(RestMethod::kPost, path, parameters);
+    if (RefusalCodeOf(response) != kUnknownAccountCode || attempt == kMaxSpreadAttempts) {
+      return StatusOfCall(path, BodyOfSuccess(response));
+    }
+    std::this_thread::sleep_for(kSpreadPause);
+  }
+}
+
+Status ImportSteps::SetCutoffs() {
+  if (options_.cutoff_s == 0) {
+    return Status::Ok();
+  }
+  // Users without a balance have had deposits too.
+  std::vector<std::string> rows;
+  for (const auto& [name, user] : facts_.users) {
+    if (user.import_name == options_.name) {
+      rows.push_back(std::to_string(user.account));
+    }
+  }
+  std::uint64_t done = 0;
+  for (const ImportBatch& batch : SplitIntoBatches(rows, ';')) {
+    RestParameters parameters;
+    parameters.Add("rows", batch.text).Add("arrivalSeconds", options_.cutoff_s);
+    LOCKSTEP_RETURN_IF_ERROR(SendBatch("/admin/v1/import/cutoffs", parameters));
+    output_.progress("cutoffs", done += batch.rows, rows.size());
+  }
+  return Status::Ok();
+}
+
+Status ImportSteps::AssignAddresses(const PlannedCustomers& planned) {
+  std::vector<std::string> rows;
+  rows.reserve(planned.new_addresses.size());
+  for (const auto& [user, address] : planned.new_addresses) {
+    rows.push_back(fmt::format("{},{},{},{}", facts_.users.at(user).account, address.network.view(),
+                               address.address.view(), address.tag.view()));
+  }
+  std::uint64_t done = 0;
+  for (const ImportBatch& batch : SplitIntoBatches(rows, ';')) {
+    LOCKSTEP_RETURN_IF_ERROR(
+        SendBatch("/admin/v1/import/addresses", RestParameters().Add("rows", batch.text)));
+    output_.progress("addresses", done += batch.rows, rows.size());
+  }
+  return Status::Ok();
+}
+
+Status ImportSteps::CreditBalances(const PlannedCustomers& planned) {
+  if (planned.new_balances == 0) {
+    return Status::Ok();
+  }
+  // The plan covers all rows in a fixed order, so that both operators and every repeat agree on it.
+  OpeningAmounts wanted;
+  for (const auto& [user, asset, units] : planned.balances) {
+    wanted[{facts_.users.at(user).account, asset}] = units;
+  }
+  std::vector<std::string> rows;
+  std::vector<bool> is_credited;
+  for (const auto& [key, units] : wanted) {
+    rows.push_back(fmt::format("{},{},{}", key.first, key.second,
+                               AmountText(units, facts_.assets.at(key.second).scale)));
+    is_credited.push_back(facts_.credited.contains(key));
+  }
+  const std::vector<ImportBatch> batches = SplitIntoBatches(rows, ';');
+  std::vector<std::string> texts(batches.size());
+  std::ranges::transform(batches, texts.begin(), &ImportBatch::text);
+  const OpeningPlan plan = MakeOpeningPlan(options_.name, texts);
+  const auto approval = venue_.send(RestMethod::kPost, "/admin/v1/import/approval",
+                                    RestParameters().Add("plan", HexEncode(plan.hash)));
+  if (RefusalCodeOf(approval) == kSecondOperatorCode) {
+    return {StatusCode::kUnavailable,
+            "the balances (plan " + HexEncode(plan.hash) +
+                ") need two operators. They are credited when another operator runs this import "
+                "with the same balances, today or tomorrow (UTC)"};
+  }
+  LOCKSTEP_RETURN_IF_ERROR(StatusOfCall("the plan", BodyOfSuccess(approval)));
+  std::size_t done = 0;
+  for (std::size_t i = 0; i < batches.size(); ++i) {
+    const auto first = is_credited.begin() + static_cast<std::ptrdiff_t>(done);
+    if (std::count(first, first + static_cast<std::ptrdiff_t>(batches[i].rows), false) != 0) {
+      RestParameters parameters;
+      parameters.Add("name", options_.name).Add("rows", texts[i]);
+      LOCKSTEP_RETURN_IF_ERROR(
+          SendBatch("/admin/v1/import/balances",
+                    plan.proofs[i].empty() ? parameters : parameters.Add("proof", plan.proofs[i])));
+    }
+    output_.progress("balances", done += batches[i].rows, rows.size());
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(facts_.credited, ReadCredited(venue_, options_.name, facts_));
+  return facts_.credited == wanted
+             ? Status::Ok()
+             : Status(
+                   StatusCode::kUnavailable,
+                   "the exchange's opening balances differ from the file's: run the import again");
+}
+
+}  // namespace lockstep

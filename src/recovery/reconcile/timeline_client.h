@@ -1,0 +1,41 @@
+// Calls the timeline's routes of the clusters.
+//
+// Lifetime: `call` must outlive the client.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "admin/api/cluster_facts.h"
+#include "base/status.h"
+#include "client/rest/rest_request.h"
+#include "protocol/timeline/timeline.h"
+#include "recovery/reconcile/reconciler.h"
+
+namespace lockstep {
+
+class TimelineClient {
+ public:
+  explicit TimelineClient(const ClusterCall& call) : call_(call) {}
+
+  // Reads all pages.
+  [[nodiscard]] Result<ClusterFacts> Read(const std::string& cluster) const;
+  // Returns a RECEIPT for each id. `list` is "withdrawals" or "deposits".
+  [[nodiscard]] Result<std::vector<TimelineFact>> Receipts(const std::string& cluster,
+                                                           std::string_view list,
+                                                           std::span<const std::string> ids) const;
+  // Sends a step on the timeline of these facts. kInvalidArgument if their rules are too old.
+  [[nodiscard]] Status Send(const ClusterFacts& cluster, const TimelineRequest& step,
+                            std::int64_t* result = nullptr) const;
+  // `route` follows /admin/v1/custody/.
+  [[nodiscard]] Status PostToCustody(const std::string& cluster, const std::string& route,
+                                     const RestParameters& parameters) const;
+
+ private:
+  const ClusterCall& call_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,24 @@
+// Makes a state safe for the custody system and FIX clients, which may know entries that it lacks.
+// docs/promotion.md has the reason for each change, and the operator's steps.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "base/status.h"
+#include "engine/config/engine_limits.h"
+#include "recovery/replay/seed_summary.h"
+
+namespace lockstep {
+
+// Whether the old log may have had entries after those that were replayed.
+enum class LogTail : std::uint8_t { kMayBeLost, kComplete };
+
+// Prepares a snapshot in a seed or a data directory as the start of a new log. If the tail may be
+// lost, guards its custody and durable sessions, and replaces the file atomically. Equal states stay
+// equal, and a repeat changes nothing. kCorruption, kIoError.
+[[nodiscard]] Result<SeedSummary> EndLogAtSnapshot(const std::string& directory,
+                                                   std::int64_t position, LogTail tail,
+                                                   const EngineLimits& limits);
+
+}  // namespace lockstep

@@ -1,0 +1,52 @@
+// Creates the users of an import, without passwords, and lists users so that it can be repeated.
+//
+// Shape: each user remembers the name of the import that created it. An import never changes any
+// other user. The operator's tool creates the one-time codes, and the service sees only their hashes.
+// Threads: any.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
+#include "services/auth/vault.h"
+
+namespace lockstep {
+
+struct UserToImport {
+  std::string name;  // from UserName
+  std::string code_hash;
+};
+
+struct UserImport {
+  std::string name;
+  std::int64_t code_life_ms = 0;
+  bool renews_codes = false;  // of the import's users that await one
+};
+
+struct ListedUser {
+  std::string name = {};
+  std::uint64_t account = 0;
+  std::string import_name = {};
+  bool awaits_code = false;  // has no password, and no code from support
+  std::string code_id = {};  // IdOfPasswordCode; empty: the user has no valid code
+  std::int64_t code_expires_ms = 0;
+};
+
+// Returns each user as the store has it afterwards. Takes several commits: after an error, some of
+// the users may exist. Requires distinct names.
+[[nodiscard]] AuthResult<std::vector<ListedUser>> ImportUsers(Vault& vault, const Caller& caller,
+                                                              const UserImport& import,
+                                                              std::span<const UserToImport> users);
+
+struct UserPage {
+  std::vector<ListedUser> users = {};      // sorted by name; empty: the end
+  std::optional<std::uint64_t> room = {};  // about how many more users the store takes
+};
+[[nodiscard]] AuthResult<UserPage> ListUsers(Vault& vault, const std::string& after_name);
+
+}  // namespace lockstep

@@ -1,0 +1,40 @@
+// Freezes a customer on all clusters once the custody cluster has frozen them for a shortfall.
+//
+// The custody cluster's log has the shortfall and the freeze, so it does not matter who sent the
+// reversal, or whether a Coordinator was running then. Any number of Coordinators may watch at once.
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+
+#include "net/io_thread.h"
+#include "routing/partition_map.h"
+#include "services/coordinator/action_driver.h"
+#include "services/coordinator/operator_calls.h"
+
+namespace lockstep {
+
+class DebtorWatch {
+ public:
+  DebtorWatch(IoThread& loop, OperatorCalls& calls, ActionDriver& actions);
+
+  void Follow(const PartitionMap& map) { cluster_ = map.custody_cluster; }
+
+ private:
+  void Poll();
+  void ReadPage(std::uint64_t from);
+  void OnPage(const std::string& body);
+
+  OperatorCalls& calls_;
+  ActionDriver& actions_;
+  std::string cluster_;
+  bool is_polling_ = false;
+  // The cluster had executed this action before the poll began.
+  std::uint64_t mark_ = 0;
+  std::set<std::uint64_t> queued_;  // the debtors who have been compared with the queue at mark_
+};
+
+}  // namespace lockstep

@@ -1,0 +1,16 @@
+// `lockstep admin reconcile`: ReconcileMoney, and the freezes and the map before it reopens.
+// Threads: runs on the caller's thread, and blocks.
+#pragma once
+
+#include "base/status.h"
+#include "recovery/reconcile/reconciler.h"
+#include "routing/partition_map.h"
+
+namespace lockstep {
+
+// `map` names the clusters, and `call` sends the requests for the cluster "" to the Coordinator.
+// If `map` is null, `options` names the only cluster. Errors: those of ReconcileMoney.
+[[nodiscard]] Result<MoneyReport> ReconcileExchange(const ClusterCall& call,
+                                                    const PartitionMap* map, MoneyOptions options);
+
+}  // namespace lockstep

@@ -1,0 +1,66 @@
+// An admin action for all clusters, and its outcome on each.
+// Threads: plain values.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "admin/api/admin_endpoint.h"
+#include "base/status.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+enum class DeliveryState : std::uint8_t {
+  kPending,
+  kDone,
+  kRefused,
+  // The cluster does not know the account. That counts as done if another cluster knows it.
+  kNoAccount,
+};
+
+struct ClusterOutcome {
+  std::string cluster;
+  DeliveryState state = DeliveryState::kPending;
+  std::string response = {};  // the cluster's last response, a JSON object; empty: none
+};
+
+// The cluster at whose node an operator has set an account's status.
+struct ActionOrigin {
+  std::string cluster = {};  // empty: the action has no such origin
+  std::uint64_t timeline = 0;
+  std::int64_t changed_ns = 0;  // by that cluster's clock
+};
+
+struct QueuedAction {
+  std::uint64_t number = 0;  // the place in the queue, from 1
+  std::int64_t time_ms = 0;
+  const AdminEndpoint* endpoint = nullptr;
+  std::map<std::string, std::string> parameters = {};
+  std::string request = {};  // the same for duplicates of the operator's request
+  std::string nonce = {};    // lets a cluster recognize a second delivery
+  std::vector<ClusterOutcome> outcomes = {};
+  // No earlier action has this time or a later one. False if an older version wrote the record.
+  bool is_ordered = false;
+  std::uint64_t store_timeline = 0;  // when the operator queued it
+  ActionOrigin origin = {};
+
+  // What a cluster logs once it has executed the action; 0: nothing. It is the time, because a
+  // restored queue reuses its numbers.
+  [[nodiscard]] std::uint64_t Mark() const {
+    return is_ordered ? static_cast<std::uint64_t>(time_ms) : 0;
+  }
+  [[nodiscard]] bool IsFreeze() const;
+  [[nodiscard]] bool HasOutcome(DeliveryState state) const;
+};
+
+// The stored form. kCorruption: the text is not an action that this version knows.
+[[nodiscard]] std::string ToJson(const QueuedAction& action);
+[[nodiscard]] Result<QueuedAction> ParseQueuedAction(std::string_view text);
+// Adds the members of the API's form to an open object, except for "act".
+void WriteActionProgress(JsonWriter& json, const QueuedAction& action);
+
+}  // namespace lockstep

@@ -1,0 +1,143 @@
+#include "services/coordinator/shortfall_driver.h"
+
+#include <algorithm>
+#include <cstddef>
+
+#include "protocol/text/json_writer.h"
+#include "protocol/text/shortfall_list.h"
+
+namespace lockstep {
+namespace {
+
+constexpr const char* kShortfallsPath = "/admin/v1/transfers/shortfalls";
+// Both count polling intervals. A cluster that is silent for longer than an election is not asked.
+constexpr std::uint64_t kMaxSourceSilence = 15;
+constexpr std::uint64_t kMaxRoundAge = 50;
+
+}  // namespace
+
+struct ShortfallDriver::Round {
+  std::string target;
+  std::vector<std::string> sources;  // still to be asked, from the back
+  std::vector<WalletShortfall> missing;
+  std::map<std::uint64_t, bool> has_funds;  // by shortfall id: whether any source has sent some
+  std::map<std::string, std::uint64_t> in_transit;  // the last transfer of each source
+  bool is_asking = true;
+  std::uint64_t age = 0;
+};
+
+void ShortfallDriver::OnInterval(const std::vector<std::string>& clusters) {
+  std::map<std::string, std::uint64_t> silences;
+  for (const std::string& cluster : clusters) {
+    silences[cluster] = silences_[cluster] + 1;
+  }
+  silences_ = std::move(silences);
+  std::erase_if(rounds_, [](const auto& round) { return ++round->age > kMaxRoundAge; });
+}
+
+void ShortfallDriver::OnList(const std::string& cluster, const TransferList& list) {
+  const bool is_first_of_interval = std::exchange(silences_[cluster], 0) != 0;
+  // Another Coordinator may have delivered the transfers.
+  for (const ClusterPair& pair : list.clusters) {
+    OnReceived(cluster, pair.cluster, pair.last_received);
+  }
+  if (list.has_shortfalls && is_first_of_interval) {
+    Begin(cluster);
+  }
+}
+
+void ShortfallDriver::Begin(const std::string& target) {
+  const auto on_taken = [this, target](const std::string& body) {
+    auto taken = ParseShortfallList(body);
+    if (!taken || taken->empty()) {
+      return;
+    }
+    const auto round = std::make_shared<Round>();
+    round->target = target;
+    round->missing = std::move(*taken);
+    for (const WalletShortfall& shortfall : round->missing) {
+      round->has_funds[shortfall.id] = false;
+    }
+    for (const auto& [cluster, silence] : silences_) {
+      if (cluster != target && silence <= kMaxSourceSilence) {
+        // A cluster that has missed a poll is asked last.
+        round->sources.insert(silence > 1 ? round->sources.begin() : round->sources.end(), cluster);
+      }
+    }
+    rounds_.push_back(round);
+    AskNext(round);
+  };
+  calls_.Send(target, HttpMethod::kPost, kShortfallsPath, {}, on_taken, [](const std::string&) {});
+}
+
+void ShortfallDriver::AskNext(const std::shared_ptr<Round>& round) {
+  if (round->missing.empty() || round->sources.empty() || round->age > kMaxRoundAge) {
+    round->is_asking = false;
+    return ReportFinished();
+  }
+  const std::string source = std::move(round->sources.back());
+  round->sources.pop_back();
+  RestParameters parameters;
+  parameters.Add("target", round->target);
+  parameters.Add("list",
+                 JsonObject([&](JsonWriter& json) { WriteShortfallList(json, round->missing); }));
+  calls_.Send(
+      source, HttpMethod::kPost, "/admin/v1/transfers/out", std::move(parameters),
+      [this, round, source](const std::string& body) {
+        if (const auto results = ParseTransferResults(body)) {
+          OnSent(*round, source, *results);
+        }
+        AskNext(round);
+      },
+      [this, round](const std::string&) { AskNext(round); });
+}
+
+void ShortfallDriver::OnSent(Round& round, const std::string& source,
+                             const std::vector<TransferResult>& results) {
+  for (std::size_t i = 0; i < std::min(results.size(), round.missing.size()); ++i) {
+    if (results[i].units > 0) {
+      round.missing[i].units -= results[i].units;
+      round.has_funds[round.missing[i].id] = true;
+      std::uint64_t& last = round.in_transit[source];
+      last = std::max(last, results[i].number);
+    }
+  }
+  std::erase_if(round.missing, [](const WalletShortfall& rest) { return rest.units <= 0; });
+  if (round.in_transit.contains(source)) {
+    on_sent_(source);
+  }
+}
+
+void ShortfallDriver::OnReceived(const std::string& target, const std::string& source,
+                                 std::uint64_t number) {
+  for (const auto& round : rounds_) {
+    const auto last = round->in_transit.find(source);
+    if (round->target == target && last != round->in_transit.end() && last->second <= number) {
+      round->in_transit.erase(last);
+    }
+  }
+  ReportFinished();
+}
+
+void ShortfallDriver::ReportFinished() {
+  std::erase_if(rounds_, [this](const std::shared_ptr<Round>& round) {
+    if (round->is_asking || !round->in_transit.empty()) {
+      return false;
+    }
+    std::map<std::string, std::string> lists;
+    for (const auto& [id, has_funds] : round->has_funds) {
+      std::string& list = lists[has_funds ? "arrived" : "empty"];
+      list.append(list.empty() ? "" : ",").append(std::to_string(id));
+    }
+    RestParameters parameters;
+    for (const auto& [name, list] : lists) {
+      parameters.Add(name, list);
+    }
+    const auto ignore = [](const std::string&) {};
+    calls_.Send(round->target, HttpMethod::kPost, kShortfallsPath, std::move(parameters), ignore,
+                ignore);
+    return true;
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,51 @@
+// Fetches the funds that a leader's waiting orders lack (docs/clusters.md, "Orders and wallets").
+//
+// A round takes the leader's shortfalls, asks the other clusters in turn to transfer them, and tells
+// the leader when the transfers have arrived. TransferDriver polls the clusters and completes the
+// transfers. A lost round loses no funds: its orders time out.
+//
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <list>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "protocol/text/transfer_list.h"
+#include "services/coordinator/operator_calls.h"
+
+namespace lockstep {
+
+class ShortfallDriver {
+ public:
+  // `on_sent` learns of a cluster that has new transfers.
+  ShortfallDriver(OperatorCalls& calls, std::function<void(const std::string&)> on_sent)
+      : calls_(calls), on_sent_(std::move(on_sent)) {}
+
+  // Call once per polling interval, with the clusters of the map.
+  void OnInterval(const std::vector<std::string>& clusters);
+  // Takes a cluster's response to a poll.
+  void OnList(const std::string& cluster, const TransferList& list);
+  // `target` has received the transfers of `source` up to `number`.
+  void OnReceived(const std::string& target, const std::string& source, std::uint64_t number);
+
+ private:
+  struct Round;
+  void Begin(const std::string& target);
+  void AskNext(const std::shared_ptr<Round>& round);
+  void OnSent(Round& round, const std::string& source, const std::vector<TransferResult>& results);
+  void ReportFinished();
+
+  OperatorCalls& calls_;
+  const std::function<void(const std::string&)> on_sent_;
+  std::map<std::string, std::uint64_t> silences_;  // intervals since each cluster's last response
+  std::list<std::shared_ptr<Round>> rounds_;
+};
+
+}  // namespace lockstep
