@@ -11,7 +11,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   endif()
 endif()
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/engine/*.cc ${PROJECT_SOURCE_DIR}/src/engine_library/*.cc)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/engine/*.cc ${PROJECT_SOURCE_DIR}/src/sdk/engine/*.cc)
 list(FILTER sources EXCLUDE REGEX "_test\\.cc$")
 foreach(name assert.cc crc32c.cc os/large_buffer.cc)
   list(APPEND sources ${PROJECT_SOURCE_DIR}/src/base/${name})

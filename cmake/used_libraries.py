@@ -18,8 +18,8 @@ def included_folders(sources: list[str]) -> set[str]:
         with open(waiting.pop(), encoding="utf-8") as file:
             names = INCLUDE.findall(file.read())
         for name in names:
-            # The SDK's public headers are implemented in src/client_sdk. Generated headers are in neither place.
-            for path in ("src/client_sdk/client_impl.h" if name.startswith("lockstep/") and name not in OWN_HEADERS else f"src/{name}", name):
+            # The SDK's public headers are implemented in src/sdk. Generated headers are in neither place.
+            for path in ("src/sdk/client_impl.h" if name.startswith("lockstep/") and name not in OWN_HEADERS else f"src/{name}", name):
                 if path not in seen and os.path.isfile(path):
                     seen.add(path)
                     waiting.append(path)

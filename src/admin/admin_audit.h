@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "gateway/api/api_error.h"

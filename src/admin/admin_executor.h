@@ -27,7 +27,7 @@
 
 #include "admin/actions/admin_action.h"
 #include "admin/admin_audit.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
 #include "gateway/api/api_call.h"

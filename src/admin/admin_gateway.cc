@@ -24,6 +24,7 @@
 #include "admin/witness/point_gate.h"
 #include "base/counter.h"
 #include "base/strong_id.h"
+#include "client/routing/partition_map.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
@@ -37,7 +38,6 @@
 #include "gateway/ledger/offsite_replies.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {

@@ -15,11 +15,12 @@
 #include <memory>
 
 #include "admin/actions/second_operator_rule.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "client/routing/partition_view.h"
 #include "gateway/api/shared_loop.h"
 #include "gateway/gateway_counters.h"
 #include "gateway/shares/customer_limits.h"
@@ -27,7 +28,6 @@
 #include "history/api/history_page.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

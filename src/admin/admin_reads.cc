@@ -21,6 +21,7 @@
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/strong_id.h"
+#include "client/routing/shortfall_board.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/engine_queries.h"
@@ -31,7 +32,6 @@
 #include "protocol/text/json_writer.h"
 #include "protocol/text/migration_state.h"
 #include "protocol/text/transfer_list.h"
-#include "routing/shortfall_board.h"
 
 namespace lockstep {
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/parameter_reader.h"
 #include "net/io_thread.h"

@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "admin/admin_audit.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/status.h"

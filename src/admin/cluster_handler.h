@@ -22,7 +22,7 @@
 
 #include "admin/audited_actions.h"
 #include "admin/cluster_control.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "net/io_thread.h"

@@ -11,6 +11,7 @@
 #include "admin/actions/admin_error.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "client/routing/demo_routes.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/signed_text.h"
@@ -20,7 +21,6 @@
 #include "lockstep_sbe/Reject.h"
 #include "protocol/entry.h"
 #include "protocol/reference_data.h"
-#include "routing/demo_routes.h"
 
 namespace lockstep {
 namespace {

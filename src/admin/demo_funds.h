@@ -1,5 +1,5 @@
 // Credits demo funds to a registered user's empty account. Only a `--dev` exchange creates this
-// handler, for the routes in routing/demo_routes.h.
+// handler, for the routes in client/routing/demo_routes.h.
 //
 // Shape: a grant is one deposit for each asset. The account id alone determines their source and
 // numbers, so the engine applies each deposit at most once, whichever node sends it and however often.
@@ -17,6 +17,7 @@
 
 #include "auth/key_store.h"
 #include "base/clock.h"
+#include "client/routing/partition_view.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/engine_queries.h"
@@ -26,7 +27,6 @@
 #include "lockstep_sbe/RejectReason.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -12,7 +12,7 @@
 #include <memory>
 
 #include "admin/audited_actions.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "auth/revoked_keys.h"
 #include "base/clock.h"

@@ -10,9 +10,9 @@
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
-#include "event_format/event_json.h"
-#include "event_format/event_sbe.h"
 #include "lockstep/events.h"
+#include "protocol/events/event_json.h"
+#include "protocol/events/event_sbe.h"
 
 namespace lockstep {
 namespace {

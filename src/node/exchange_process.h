@@ -23,7 +23,7 @@
 
 #include "admin/admin_gateway.h"
 #include "admin/revocation_handler.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "base/leadership.h"
 #include "base/os/smooth_clock.h"

@@ -11,19 +11,19 @@
 #include <string>
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "client/routing/partition_follower.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_view.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"
 #include "node/config/exchange_config.h"
 #include "protocol/reference_data.h"
-#include "routing/partition_follower.h"
-#include "routing/partition_map.h"
-#include "routing/partition_view.h"
 #include "services/coordinator/coordinator.h"
 #include "services/coordinator/map/node_map.h"
 #include "services/store/record_store.h"

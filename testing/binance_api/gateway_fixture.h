@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "admin/admin_gateway.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "auth/token_table.h"
 #include "base/clock.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "routing/partition_view.h"
+#include "client/routing/partition_view.h"
 #include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/two_clusters.h"
 

@@ -7,8 +7,8 @@
 
 #include "base/status.h"
 #include "client/credentials.h"
+#include "client/routing/partition_map.h"
 #include "net/http_request.h"
-#include "routing/partition_map.h"
 
 namespace lockstep::continuity {
 

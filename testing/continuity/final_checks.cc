@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
 #include "net/http_request.h"
-#include "routing/partition_map.h"
 #include "testing/continuity/api_calls.h"
 #include "testing/continuity/cluster_sites.h"
 #include "testing/continuity/customer.h"

@@ -12,7 +12,7 @@
 #include "base/status.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 #include "services/coordinator/procedures/reconcile_procedure.h"
 #include "testing/continuity/host.h"
 #include "testing/continuity/http_network.h"

@@ -10,7 +10,7 @@
 #include "apps/demo/custody/json_api.h"
 #include "apps/demo/custody/play_chain.h"
 #include "apps/demo/custody/play_connector.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/embedded_key_store.h"
 #include "base/clock.h"
 #include "base/logging.h"

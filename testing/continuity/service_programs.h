@@ -6,8 +6,8 @@
 #include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
 #include "base/status.h"
-#include "routing/partition_follower.h"
-#include "routing/partition_view.h"
+#include "client/routing/partition_follower.h"
+#include "client/routing/partition_view.h"
 #include "testing/continuity/host.h"
 
 namespace lockstep::continuity {

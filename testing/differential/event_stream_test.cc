@@ -14,9 +14,9 @@
 #include <variant>
 #include <vector>
 
-#include "event_format/event_sbe.h"
 #include "node/events/stream/event_cursor.h"
 #include "node/events/stream/stream_engine.h"
+#include "protocol/events/event_sbe.h"
 #include "protocol/rules.h"
 #include "testing/differential/contract_generator.h"
 #include "testing/differential/custody_generator.h"

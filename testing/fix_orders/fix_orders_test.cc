@@ -17,6 +17,9 @@
 
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_state.h"
+#include "client/routing/partition_view.h"
 #include "engine/matching_engine.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
@@ -32,9 +35,6 @@
 #include "protocol/reference_data.h"
 #include "protocol/sessions.h"
 #include "protocol/text/text.h"
-#include "routing/partition_map.h"
-#include "routing/partition_state.h"
-#include "routing/partition_view.h"
 #include "testing/support/recording_sink.h"
 
 namespace lockstep::fix {

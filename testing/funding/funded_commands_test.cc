@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/threads/ingress_ring.h"
 #include "base/time_units.h"
+#include "client/routing/shortfall_board.h"
 #include "engine/matching_engine.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/event_headers.h"
@@ -25,7 +26,6 @@
 #include "protocol/frame.h"
 #include "protocol/rules.h"
 #include "protocol/text/text.h"
-#include "routing/shortfall_board.h"
 #include "testing/support/recording_sink.h"
 #include "testing/support/two_clusters.h"
 

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "client/routing/partition_state.h"
 #include "gateway/cluster_membership.h"
 #include "protocol/symbol_limits.h"
-#include "routing/partition_state.h"
 #include "sequencer/members/node_status.h"
 #include "testing/simulation/log_checker.h"
 #include "testing/simulation/market_watcher.h"

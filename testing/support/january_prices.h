@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tables/line_reader.h"
+#include "base/tables/line_reader.h"
 #include "testing/support/shared_file.h"
 
 namespace lockstep::testing {

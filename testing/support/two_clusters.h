@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "routing/partition_state.h"
+#include "client/routing/partition_state.h"
 
 namespace lockstep::testing_support {
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "routing/partition_state.h"
+#include "client/routing/partition_state.h"
 #include "testing/support/web_node.h"
 
 namespace lockstep::testing_support {

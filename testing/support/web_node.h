@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
+#include "client/routing/partition_map.h"
 #include "net/web/route_table.h"
 #include "net/web_handler.h"
-#include "routing/partition_map.h"
 #include "testing/support/test_port.h"
 
 namespace lockstep::testing_support {

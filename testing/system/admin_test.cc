@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "audit/audit_file.h"
+#include "auth/audit/audit_file.h"
 #include "client/command_builder.h"
 #include "client/wire.h"
 #include "lockstep_sbe/AccountDefinition.h"

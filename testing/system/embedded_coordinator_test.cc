@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "client/credentials.h"
+#include "client/routing/partition_map.h"
 #include "lockstep/client.h"
 #include "lockstep/orders.h"
-#include "routing/partition_map.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/launch/local_port.h"
 #include "testing/support/coordinators.h"

@@ -13,11 +13,11 @@
 #include <utility>
 #include <vector>
 
+#include "base/tables/line_reader.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/AuctionReport.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
-#include "tables/line_reader.h"
 #include "testing/support/commands.h"
 #include "testing/support/recording_sink.h"
 #include "testing/support/shared_file.h"

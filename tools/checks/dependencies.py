@@ -13,18 +13,18 @@ LIBRARIES = {
     "net/web": "net",
     "protocol": "",
     "engine": "protocol",
-    "engine_library": "protocol engine",
-    "event_format": "protocol",
+    "sdk/engine": "protocol engine",
+    "protocol/events": "protocol",
     "sequencer": "protocol",
     "sequencer/journal": "protocol sequencer",
     "sequencer/aeron": "protocol sequencer",
     "auth": "net protocol",
-    "audit": "",
+    "auth/audit": "",
     "market_data": "protocol",
     "market_data/streams": "protocol market_data",
     "history": "protocol",
-    "liabilities": "protocol",
-    "apps/inspect/cut": "protocol engine liabilities",
+    "history/liabilities": "protocol",
+    "apps/inspect/cut": "protocol engine history/liabilities",
     "client": "net protocol",
     "sequencer/members": "protocol client",
     "auth/feed": "net protocol auth client",
@@ -32,47 +32,47 @@ LIBRARIES = {
     "services/store": "net protocol engine auth client services/store/etcd",
     "admin/api": "net protocol auth client",
     "recovery/reconcile": "net protocol client admin/api",
-    "routing": "net protocol client",
-    "client_sdk": "net protocol event_format client routing",
+    "client/routing": "net protocol client",
+    "sdk": "net protocol protocol/events client client/routing",
     "gateway": "protocol auth",
-    "gateway/funding": "protocol auth routing gateway",
-    "gateway/sbe": "net protocol auth audit market_data routing gateway gateway/funding",
-    "gateway/streams": "net protocol market_data routing gateway",
-    "gateway/api": "net protocol auth history routing gateway",
+    "gateway/funding": "protocol auth client/routing gateway",
+    "gateway/sbe": "net protocol auth auth/audit market_data client/routing gateway gateway/funding",
+    "gateway/streams": "net protocol market_data client/routing gateway",
+    "gateway/api": "net protocol auth history client/routing gateway",
     "gateway/rate_limit": "net net/web protocol gateway gateway/api",
     "gateway/ledger": "net protocol history gateway gateway/api",
-    "gateway/binance": "net protocol auth market_data market_data/streams history routing gateway gateway/streams gateway/api gateway/rate_limit "
-                       "gateway/ledger liabilities",
+    "gateway/binance": "net protocol auth market_data market_data/streams history client/routing gateway gateway/streams gateway/api gateway/rate_limit "
+                       "gateway/ledger history/liabilities",
     "gateway/fix/codec": "protocol",
-    "gateway/fix/session": "net protocol auth market_data routing gateway gateway/fix/codec",
+    "gateway/fix/session": "net protocol auth market_data client/routing gateway gateway/fix/codec",
     "gateway/fix/plain": "protocol gateway gateway/fix/codec gateway/fix/session",
-    "gateway/fix/market": "protocol auth market_data routing gateway gateway/fix/codec gateway/fix/session gateway/fix/plain",
-    "gateway/fix/binance": "protocol history routing gateway/api gateway/binance gateway gateway/funding gateway/fix/codec gateway/fix/session gateway/fix/plain",
-    "gateway/fix/standard": "protocol history routing gateway/fix/codec",
+    "gateway/fix/market": "protocol auth market_data client/routing gateway gateway/fix/codec gateway/fix/session gateway/fix/plain",
+    "gateway/fix/binance": "protocol history client/routing gateway/api gateway/binance gateway gateway/funding gateway/fix/codec gateway/fix/session gateway/fix/plain",
+    "gateway/fix/standard": "protocol history client/routing gateway/fix/codec",
     "gateway/fix/durable": "protocol history gateway gateway/funding gateway/fix/codec gateway/fix/session gateway/fix/standard",
     "gateway/fix/server": "net protocol auth market_data gateway gateway/fix/codec gateway/fix/session gateway/fix/plain gateway/fix/market "
                           "gateway/fix/binance gateway/fix/durable",
-    "admin": "net protocol auth audit history admin/api routing gateway gateway/api gateway/ledger",
-    "services/auth": "net protocol auth audit auth/feed services/store gateway gateway/api",
-    "services/relay": "net protocol routing gateway/api",
-    "services/edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit services/relay",
-    "services/coordinator": "net net/web protocol auth audit client sequencer/members services/store routing gateway/api admin/api admin services/relay recovery/reconcile",
+    "admin": "net protocol auth auth/audit history admin/api client/routing gateway gateway/api gateway/ledger",
+    "services/auth": "net protocol auth auth/audit auth/feed services/store gateway gateway/api",
+    "services/relay": "net protocol client/routing gateway/api",
+    "services/edge": "net protocol market_data client client/routing gateway/streams gateway/api gateway/rate_limit services/relay",
+    "services/coordinator": "net net/web protocol auth auth/audit client sequencer/members services/store client/routing gateway/api admin/api admin services/relay recovery/reconcile",
     "recovery/backup": "net protocol auth client",
     "recovery/replay": "protocol engine sequencer sequencer/journal sequencer/aeron history recovery/backup",
-    "node/events/stream": "protocol engine event_format sequencer sequencer/journal recovery/replay",
+    "node/events/stream": "protocol engine protocol/events sequencer sequencer/journal recovery/replay",
     "apps/capacity": "net/web protocol engine",
-    "tables": "",
-    "apps/bots": "protocol auth client tables",
-    "services/feeder": "net protocol client tables",
-    "apps/import": "net protocol auth client routing gateway/api gateway/ledger admin services/auth tables",
-    "apps/demo": "protocol engine sequencer/journal client sequencer/members routing admin apps/bots",
-    "node": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
-            "sequencer/members auth/feed services/store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance admin "
-            "gateway/fix/session gateway/fix/server services/auth services/relay services/edge services/coordinator recovery/backup recovery/replay event_format node/events/stream liabilities",
-    "apps/deploy/layout": "net net/web protocol admin auth routing recovery/backup node",
-    "apps": "net net/web protocol engine admin sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members services/store routing "
-            "services/auth recovery/backup recovery/replay apps/capacity tables apps/bots services/feeder apps/import apps/demo liabilities apps/inspect/cut recovery/reconcile services/coordinator node apps/deploy/layout "
-            "event_format admin/api",
+    "base/tables": "",
+    "apps/bots": "protocol auth client base/tables",
+    "services/feeder": "net protocol client base/tables",
+    "apps/import": "net protocol auth client client/routing gateway/api gateway/ledger admin services/auth base/tables",
+    "apps/demo": "protocol engine sequencer/journal client sequencer/members client/routing admin apps/bots",
+    "node": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth auth/audit market_data market_data/streams history client "
+            "sequencer/members auth/feed services/store client/routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance admin "
+            "gateway/fix/session gateway/fix/server services/auth services/relay services/edge services/coordinator recovery/backup recovery/replay protocol/events node/events/stream history/liabilities",
+    "apps/deploy/layout": "net net/web protocol admin auth client/routing recovery/backup node",
+    "apps": "net net/web protocol engine admin sequencer sequencer/journal sequencer/aeron auth auth/audit market_data client sequencer/members services/store client/routing "
+            "services/auth recovery/backup recovery/replay apps/capacity base/tables apps/bots services/feeder apps/import apps/demo history/liabilities apps/inspect/cut recovery/reconcile services/coordinator node apps/deploy/layout "
+            "protocol/events admin/api",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.
@@ -89,7 +89,7 @@ LAYERS = {
     "market_data/streams": "market .",
     "history": "api blocks|records store folds .",
     "client": ". rest",
-    "client_sdk": "feeds .",
+    "sdk": "feeds .",
     "gateway": "offsite|shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "admin": "witness|actions ceilings|imports|terms .",
@@ -104,7 +104,7 @@ LAYERS = {
 # The generated codecs belong to protocol, and the public SDK headers to client.
 ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep_sbe_v2": "protocol/wire", "lockstep": "client"}
 # These public headers belong to other libraries.
-HEADERS = {"lockstep/engine.h": "engine_library", "lockstep/events.h": "event_format"}
+HEADERS = {"lockstep/engine.h": "sdk/engine", "lockstep/events.h": "protocol/events"}
 TEST_FILES = ("_test.cc", "_for_test.h")
 
 # The library and the layer of each folder.

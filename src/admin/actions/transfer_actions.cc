@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "admin/actions/admin_requests.h"
+#include "client/routing/partition_view.h"
+#include "client/routing/shortfall_board.h"
 #include "lockstep_sbe/TransferOut.h"
 #include "lockstep_sbe/TransferState.h"
 #include "protocol/text/shortfall_list.h"
 #include "protocol/text/transfer_list.h"
 #include "protocol/transfers.h"
-#include "routing/partition_view.h"
-#include "routing/shortfall_board.h"
 
 namespace lockstep {
 namespace {

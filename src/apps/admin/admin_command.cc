@@ -13,7 +13,7 @@
 #include "apps/admin/procedure_commands.h"
 #include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
-#include "audit/audit_file.h"
+#include "auth/audit/audit_file.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "client/rest/rest_request.h"

@@ -10,8 +10,8 @@
 
 #include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
+#include "client/routing/partition_map.h"
 #include "net/http_request.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {

@@ -11,7 +11,7 @@
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep {
 

@@ -14,8 +14,8 @@
 #include "apps/admin/procedure_commands.h"
 #include "base/status.h"
 #include "client/rest/rest_request.h"
+#include "client/routing/partition_map.h"
 #include "net/address.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {

@@ -14,12 +14,12 @@
 
 #include "base/status.h"
 #include "base/strings.h"
+#include "base/tables/line_reader.h"
+#include "base/tables/table_reader.h"
 #include "base/time_units.h"
 #include "protocol/decimal.h"
 #include "recovery/reconcile/reconciler.h"
 #include "services/feeder/utc_time.h"
-#include "tables/line_reader.h"
-#include "tables/table_reader.h"
 
 namespace lockstep {
 namespace {

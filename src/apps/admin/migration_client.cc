@@ -11,9 +11,9 @@
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "client/routing/partition_map.h"
 #include "net/http_request.h"
 #include "protocol/text/json_reader.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {

@@ -15,9 +15,9 @@
 #include "base/ascii.h"
 #include "base/os/text_encoding.h"
 #include "base/strings.h"
+#include "base/tables/named_table.h"
 #include "base/time_units.h"
 #include "services/auth/credentials/password_code.h"
-#include "tables/named_table.h"
 
 namespace lockstep {
 namespace {

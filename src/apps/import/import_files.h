@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "apps/import/import_job.h"
-#include "tables/exact_decimals.h"
-#include "tables/named_table.h"
+#include "base/tables/exact_decimals.h"
+#include "base/tables/named_table.h"
 
 namespace lockstep {
 

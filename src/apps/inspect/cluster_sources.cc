@@ -17,10 +17,10 @@
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
+#include "client/routing/partition_map.h"
 #include "protocol/transfers.h"
 #include "recovery/backup/backup_client.h"
 #include "recovery/backup/backup_manifest.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 

@@ -14,9 +14,9 @@
 #include "apps/inspect/inspect_output.h"
 #include "base/ascii.h"
 #include "base/strings.h"
+#include "base/tables/line_reader.h"
+#include "base/tables/table_reader.h"
 #include "protocol/decimal.h"
-#include "tables/line_reader.h"
-#include "tables/table_reader.h"
 
 namespace lockstep {
 namespace {

@@ -31,7 +31,7 @@
 #include "base/time_units.h"
 #include "engine/matching_engine.h"
 #include "engine/state/debt.h"
-#include "liabilities/proof_file.h"
+#include "history/liabilities/proof_file.h"
 #include "protocol/decimal.h"
 #include "recovery/backup/backup_manifest.h"
 #include "recovery/reconcile/comparison.h"

@@ -12,9 +12,9 @@
 #include <string_view>
 #include <vector>
 
+#include "client/routing/partition_state.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
-#include "routing/partition_state.h"
 
 namespace lockstep {
 

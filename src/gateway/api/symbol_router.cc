@@ -8,13 +8,13 @@
 
 #include "base/counter.h"
 #include "base/strong_id.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_view.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
-#include "routing/partition_map.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 namespace {

@@ -8,11 +8,11 @@
 #pragma once
 
 #include "base/clock.h"
+#include "client/routing/partition_view.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/redirect_cache.h"
 #include "gateway/cluster_counters.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -27,6 +27,7 @@
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
+#include "client/routing/partition_view.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/shared_loop.h"
 #include "gateway/binance/common/order_submitter.h"
@@ -40,7 +41,6 @@
 #include "market_data/stream_feed.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

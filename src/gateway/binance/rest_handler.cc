@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "client/routing/partition_view.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
@@ -21,7 +22,6 @@
 #include "net/http_request.h"
 #include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "auth/key_store.h"
 #include "base/strong_id.h"
-#include "routing/partition_view.h"
+#include "client/routing/partition_view.h"
 
 namespace lockstep {
 

@@ -18,12 +18,12 @@
 #include <span>
 
 #include "base/clock.h"
+#include "client/routing/partition_view.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/funding/command_copies.h"
 #include "gateway/funding/funds_wait.h"
 #include "gateway/ingress_adapter.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <span>
 
+#include "client/routing/partition_view.h"
+#include "client/routing/shortfall_board.h"
 #include "protocol/rules.h"
-#include "routing/partition_view.h"
-#include "routing/shortfall_board.h"
 
 namespace lockstep {
 

@@ -24,7 +24,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"

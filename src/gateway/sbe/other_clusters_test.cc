@@ -7,6 +7,7 @@
 #include <memory>
 #include <utility>
 
+#include "client/routing/partition_view.h"
 #include "gateway/sbe/harness_for_test.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Heartbeat.h"
@@ -15,7 +16,6 @@
 #include "lockstep_sbe/SessionReject.h"
 #include "lockstep_sbe/Subscribe.h"
 #include "market_data/feed.h"
-#include "routing/partition_view.h"
 #include "testing/support/two_clusters.h"
 
 namespace lockstep {

@@ -16,7 +16,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/status.h"
@@ -24,6 +24,7 @@
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "base/threads/mailbox.h"
+#include "client/routing/partition_view.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"
 #include "gateway/gateway_counters.h"
@@ -37,7 +38,6 @@
 #include "net/connection_table.h"
 #include "net/io_thread.h"
 #include "net/port_counters.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -29,7 +29,7 @@
 #include <string>
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
@@ -37,6 +37,7 @@
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
+#include "client/routing/partition_view.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"
 #include "gateway/gateway_counters.h"
@@ -45,7 +46,6 @@
 #include "market_data/feed.h"
 #include "market_data/packet_store.h"
 #include "net/tls/server_certificate.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -27,6 +27,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "client/routing/partition_view.h"
 #include "gateway/authenticator.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"
@@ -46,7 +47,6 @@
 #include "gateway/shares/session_share.h"
 #include "market_data/feed.h"
 #include "net/throttle.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -9,11 +9,11 @@
 #include <string_view>
 
 #include "base/strong_id.h"
+#include "client/routing/partition_view.h"
 #include "gateway/authenticator.h"
 #include "gateway/cluster_membership.h"
 #include "lockstep_sbe/SessionError.h"
 #include "market_data/packet_store.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -17,6 +17,7 @@
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
+#include "client/routing/partition_view.h"
 #include "gateway/authenticator.h"
 #include "gateway/cancel_on_disconnect.h"
 #include "gateway/cluster_counters.h"
@@ -34,7 +35,6 @@
 #include "lockstep_sbe/SessionError.h"
 #include "market_data/feed.h"
 #include "market_data/packet_store.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

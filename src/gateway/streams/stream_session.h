@@ -24,12 +24,12 @@
 #include <unordered_map>
 #include <vector>
 
+#include "client/routing/partition_view.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
 #include "gateway/streams/user_stream_bridge.h"
 #include "market_data/stream_feed.h"
 #include "net/web_handler.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_view.h"
 #include "gateway/cluster_membership.h"
 #include "gateway/streams/stream_mailbox.h"
 #include "gateway/streams/stream_pacer.h"
@@ -22,7 +23,6 @@
 #include "market_data/stream_feed.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

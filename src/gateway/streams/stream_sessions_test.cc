@@ -18,8 +18,8 @@
 #include <vector>
 
 #include "base/leadership.h"
+#include "client/routing/partition_view.h"
 #include "gateway/cluster_membership.h"
-#include "routing/partition_view.h"
 #include "testing/support/fake_channel.h"
 #include "testing/support/raw_connection.h"
 #include "testing/support/test_port.h"

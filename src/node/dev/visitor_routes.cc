@@ -3,9 +3,9 @@
 #include <string>
 
 #include "auth/feed/sealed_messages.h"
+#include "client/routing/demo_routes.h"
 #include "net/address.h"
 #include "net/web/response_head.h"
-#include "routing/demo_routes.h"
 
 namespace lockstep {
 

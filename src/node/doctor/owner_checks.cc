@@ -16,7 +16,7 @@
 #include <system_error>
 #include <utility>
 
-#include "audit/audit_file.h"
+#include "auth/audit/audit_file.h"
 #include "auth/crypto/master_key.h"
 #include "auth/feed/gateway_report.h"
 #include "auth/feed/key_source.h"

@@ -13,13 +13,13 @@
 
 #include "base/os/machine_memory.h"
 #include "base/time_units.h"
-#include "event_format/event_route.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/parameter_reader.h"
 #include "node/config/hash_seed.h"
 #include "node/events/node_logs.h"
 #include "node/events/stream/event_service.h"
+#include "protocol/events/event_route.h"
 #include "protocol/permissions.h"
 #include "protocol/text/json_writer.h"
 

@@ -12,7 +12,7 @@
 #include <mutex>
 
 #include "admin/audited_actions.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "net/io_thread.h"

@@ -7,7 +7,7 @@
 
 #include "admin/ceilings/ceiling_watch.h"
 #include "admin/payment_ages.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/latency_histogram.h"
 #include "base/time_units.h"
 #include "gateway/cluster_counters.h"

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"

@@ -13,7 +13,7 @@
 #include <memory>
 
 #include "admin/audited_actions.h"
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "net/io_thread.h"

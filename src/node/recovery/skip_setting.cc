@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "audit/audit_file.h"
+#include "auth/audit/audit_file.h"
 #include "base/os/data_directory.h"
 #include "sequencer/skip/skipped_entries.h"
 #include "sequencer/snapshot_store.h"

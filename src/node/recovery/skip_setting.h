@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/status.h"
 #include "node/config/exchange_config.h"
 

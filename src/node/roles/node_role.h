@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/listen_keys.h"
 #include "base/limits.h"
 #include "base/status.h"

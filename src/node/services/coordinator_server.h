@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"

@@ -7,6 +7,7 @@
 
 #include "auth/feed/sealed_messages.h"
 #include "base/logging.h"
+#include "client/routing/demo_routes.h"
 #include "gateway/streams/stream_sessions.h"
 #include "net/address.h"
 #include "net/client/http_client.h"
@@ -14,7 +15,6 @@
 #include "net/web_handler.h"
 #include "node/config/host_port.h"
 #include "node/services/web_page.h"
-#include "routing/demo_routes.h"
 #include "services/edge/api_relay.h"
 #include "services/edge/contract_relay.h"
 #include "services/edge/demo_funds_relay.h"

@@ -16,6 +16,9 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "client/routing/partition_follower.h"
+#include "client/routing/partition_state.h"
+#include "client/routing/partition_view.h"
 #include "gateway/api/request_traces.h"
 #include "net/client/connector.h"
 #include "net/handlers_by_loop.h"
@@ -26,9 +29,6 @@
 #include "node/config/exchange_config.h"
 #include "node/services/page_handler.h"
 #include "node/services/service_setup.h"
-#include "routing/partition_follower.h"
-#include "routing/partition_state.h"
-#include "routing/partition_view.h"
 #include "services/edge/upstream_feed.h"
 #include "services/relay/auth_relay.h"
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "admin/operator_request.h"
-#include "event_format/event_route.h"
+#include "protocol/events/event_route.h"
 #include "protocol/reference_data.h"
 #include "sequencer/members/node_status.h"
 

@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <span>
 
-#include "audit/audit_chain.h"
+#include "auth/audit/audit_chain.h"
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
 #include "base/logging.h"

@@ -11,7 +11,7 @@
 #include <iterator>
 #include <string>
 
-#include "audit/audit_chain.h"
+#include "auth/audit/audit_chain.h"
 #include "services/auth/service_fixture_for_test.h"
 #include "services/store/sqlite_store.h"
 

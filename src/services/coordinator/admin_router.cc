@@ -20,6 +20,7 @@
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
@@ -34,7 +35,6 @@
 #include "protocol/permissions.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/queued_action.h"
 #include "services/relay/cluster_calls.h"
 

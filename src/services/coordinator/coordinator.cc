@@ -10,12 +10,12 @@
 
 #include "admin/audit_reader.h"
 #include "admin/audited_actions.h"
+#include "client/routing/partition_state.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/contracts.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_writer.h"
-#include "routing/partition_state.h"
 #include "services/coordinator/action_driver.h"
 #include "services/coordinator/admin_router.h"
 #include "services/coordinator/cluster_removal.h"

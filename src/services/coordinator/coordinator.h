@@ -12,14 +12,14 @@
 #include <string>
 #include <vector>
 
-#include "audit/audit_log.h"
+#include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/operator_calls.h"
 #include "services/store/record_store.h"
 

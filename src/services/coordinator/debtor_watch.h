@@ -10,8 +10,8 @@
 #include <set>
 #include <string>
 
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/action_driver.h"
 #include "services/coordinator/operator_calls.h"
 

@@ -20,9 +20,9 @@
 #include <string_view>
 #include <vector>
 
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
 #include "protocol/text/migration_state.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/map/map_keeper.h"
 #include "services/coordinator/operator_calls.h"
 #include "services/coordinator/terms_driver.h"

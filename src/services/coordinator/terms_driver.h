@@ -18,8 +18,8 @@
 #include <vector>
 
 #include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/action_driver.h"
 #include "services/coordinator/operator_calls.h"
 #include "services/coordinator/terms_plan.h"

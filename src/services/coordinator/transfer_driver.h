@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
 #include "protocol/text/transfer_list.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/cluster_witness.h"
 #include "services/coordinator/operator_calls.h"
 #include "services/coordinator/shortfall_driver.h"

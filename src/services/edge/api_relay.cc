@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_map.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
@@ -20,7 +21,6 @@
 #include "gateway/api/websocket_request.h"
 #include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
-#include "routing/partition_map.h"
 #include "services/edge/cluster_socket.h"
 #include "services/edge/funded_requests.h"
 #include "services/edge/order_funding.h"

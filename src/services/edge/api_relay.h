@@ -29,10 +29,10 @@
 #include <string>
 
 #include "base/clock.h"
+#include "client/routing/partition_state.h"
 #include "net/client/connector.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_state.h"
 #include "services/edge/cluster_socket.h"
 #include "services/edge/order_funding.h"
 

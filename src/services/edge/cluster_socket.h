@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_state.h"
 #include "net/client/connector.h"
 #include "net/io_thread.h"
-#include "routing/partition_state.h"
 #include "services/edge/upstream_socket.h"
 
 namespace lockstep {

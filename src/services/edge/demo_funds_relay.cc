@@ -1,9 +1,9 @@
 #include "services/edge/demo_funds_relay.h"
 
+#include "client/routing/demo_routes.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "net/http_request.h"
-#include "routing/demo_routes.h"
 
 namespace lockstep {
 namespace {

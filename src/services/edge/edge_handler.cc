@@ -15,6 +15,8 @@
 #include <vector>
 
 #include "client/rest/rest_request.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_state.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
@@ -26,8 +28,6 @@
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
-#include "routing/partition_map.h"
-#include "routing/partition_state.h"
 #include "services/edge/funded_requests.h"
 #include "services/edge/order_funding.h"
 #include "services/edge/payment_merge.h"

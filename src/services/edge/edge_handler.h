@@ -22,9 +22,9 @@
 #include <string_view>
 #include <vector>
 
+#include "client/routing/partition_state.h"
 #include "gateway/api/endpoint.h"
 #include "net/web_handler.h"
-#include "routing/partition_state.h"
 #include "services/edge/order_funding.h"
 #include "services/edge/response_merge.h"
 #include "services/relay/cluster_calls.h"

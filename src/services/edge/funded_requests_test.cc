@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_state.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/websocket_request.h"
@@ -23,7 +24,6 @@
 #include "net/http_request.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_state.h"
 #include "services/edge/api_relay.h"
 #include "services/edge/edge_handler.h"
 #include "services/edge/order_funding.h"

@@ -13,9 +13,9 @@
 
 #include "base/counter.h"
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {

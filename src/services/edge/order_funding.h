@@ -21,10 +21,10 @@
 
 #include "base/clock.h"
 #include "base/counter.h"
+#include "client/routing/partition_state.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
 #include "net/io_thread.h"
-#include "routing/partition_state.h"
 
 namespace lockstep {
 

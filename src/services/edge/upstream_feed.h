@@ -15,9 +15,9 @@
 #include <string>
 
 #include "base/clock.h"
+#include "client/routing/partition_state.h"
 #include "market_data/stream_feed.h"
 #include "net/client/connector.h"
-#include "routing/partition_state.h"
 
 namespace lockstep {
 

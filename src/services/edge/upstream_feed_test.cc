@@ -14,11 +14,11 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_state.h"
 #include "market_data/stream_feed.h"
 #include "net/client/connector.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_state.h"
 #include "testing/support/web_node.h"
 
 namespace lockstep {

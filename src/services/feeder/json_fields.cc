@@ -1,9 +1,9 @@
 #include "services/feeder/json_fields.h"
 
 #include "base/os/text_encoding.h"
+#include "base/tables/numbers.h"
 #include "protocol/text/json_reader.h"
 #include "services/feeder/utc_time.h"
-#include "tables/numbers.h"
 
 namespace lockstep {
 

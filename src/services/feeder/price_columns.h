@@ -14,9 +14,9 @@
 #include <string>
 
 #include "base/status.h"
+#include "base/tables/row_fields.h"
 #include "services/feeder/price_fields.h"
 #include "services/feeder/price_file.h"
-#include "tables/row_fields.h"
 
 namespace lockstep {
 

@@ -8,9 +8,9 @@
 #include "base/ascii.h"
 #include "base/os/text_encoding.h"
 #include "base/strings.h"
+#include "base/tables/numbers.h"
+#include "base/tables/row_fields.h"
 #include "services/feeder/utc_time.h"
-#include "tables/numbers.h"
-#include "tables/row_fields.h"
 
 namespace lockstep {
 namespace {

@@ -16,6 +16,8 @@
 #include "base/os/text_encoding.h"
 #include "base/status.h"
 #include "base/strings.h"
+#include "base/tables/line_reader.h"
+#include "base/tables/row_fields.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_reader.h"
 #include "services/feeder/json_fields.h"
@@ -23,8 +25,6 @@
 #include "services/feeder/price_fields.h"
 #include "services/feeder/venue_price.h"
 #include "services/feeder/zip_archive.h"
-#include "tables/line_reader.h"
-#include "tables/row_fields.h"
 
 namespace lockstep {
 namespace {

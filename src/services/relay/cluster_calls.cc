@@ -15,6 +15,8 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_state.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/request_traces.h"
 #include "net/client/http_client.h"
@@ -22,8 +24,6 @@
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "protocol/timeline/log_point.h"
-#include "routing/partition_map.h"
-#include "routing/partition_state.h"
 
 namespace lockstep {
 namespace {

@@ -22,10 +22,10 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_state.h"
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "routing/partition_state.h"
 
 namespace lockstep {
 

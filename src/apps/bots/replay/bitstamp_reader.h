@@ -17,8 +17,8 @@
 #include <string_view>
 
 #include "apps/bots/replay/tape.h"
-#include "tables/line_reader.h"
-#include "tables/table_reader.h"
+#include "base/tables/line_reader.h"
+#include "base/tables/table_reader.h"
 
 namespace lockstep {
 

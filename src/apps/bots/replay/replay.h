@@ -9,7 +9,7 @@
 #include "apps/bots/replay/tape.h"
 #include "apps/bots/tape_market.h"
 #include "base/status.h"
-#include "tables/numbers.h"
+#include "base/tables/numbers.h"
 
 namespace lockstep {
 

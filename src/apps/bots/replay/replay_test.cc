@@ -12,8 +12,8 @@
 
 #include "apps/bots/replay/bitstamp_reader.h"
 #include "apps/bots/replay/lobster_flow_reader.h"
-#include "tables/line_reader.h"
-#include "tables/table_file_for_test.h"
+#include "base/tables/line_reader.h"
+#include "base/tables/table_file_for_test.h"
 
 namespace lockstep {
 namespace {

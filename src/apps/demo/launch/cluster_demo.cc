@@ -22,7 +22,7 @@
 #include "base/os/shell_command.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep {
 namespace {

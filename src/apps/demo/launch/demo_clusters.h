@@ -11,7 +11,7 @@
 
 #include "apps/demo/launch/demo_processes.h"
 #include "base/status.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep {
 

@@ -19,7 +19,7 @@
 #include "apps/deploy/layout/layout_file.h"
 #include "base/os/plain_text.h"
 #include "base/status.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 #include "testing/support/directories.h"
 
 namespace lockstep::setup {

@@ -17,7 +17,7 @@
 #include "apps/deploy/layout/node_settings.h"
 #include "auth/crypto/master_key.h"
 #include "base/status.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep::setup {
 namespace {

@@ -16,10 +16,10 @@
 #include "apps/deploy/layout/table_reader.h"
 #include "base/limits.h"
 #include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "net/web/trusted_proxies.h"
 #include "node/config/settings_file.h"
 #include "protocol/decimal.h"
-#include "routing/partition_map.h"
 
 namespace lockstep::setup {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep::setup {
 

@@ -13,7 +13,7 @@
 #include "apps/deploy/layout/layout.h"
 #include "apps/deploy/layout/live_state.h"
 #include "apps/deploy/layout/market_terms.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep::setup {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "apps/inspect/cut/consolidation.h"
 #include "base/strong_id.h"
-#include "liabilities/proof_file.h"
+#include "history/liabilities/proof_file.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/SymbolRole.h"

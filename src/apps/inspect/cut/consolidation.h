@@ -12,7 +12,7 @@
 
 #include "apps/inspect/cut/cluster_cut.h"
 #include "base/status.h"
-#include "liabilities/proof_file.h"
+#include "history/liabilities/proof_file.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {

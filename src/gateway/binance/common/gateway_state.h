@@ -10,11 +10,11 @@
 
 #include "base/clock.h"
 #include "base/strong_id.h"
+#include "client/routing/partition_view.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "protocol/contract_mark.h"
 #include "protocol/contracts.h"
 #include "protocol/reference_data.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

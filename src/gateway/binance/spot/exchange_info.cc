@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/routing/partition_map.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/parameter_reader.h"
@@ -28,7 +29,6 @@
 #include "protocol/symbol_limits.h"
 #include "protocol/text/exchange_info_parts.h"
 #include "protocol/text/json_writer.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 namespace {

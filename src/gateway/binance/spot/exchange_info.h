@@ -11,13 +11,13 @@
 #include <utility>
 #include <vector>
 
+#include "client/routing/partition_state.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/symbol_texts.h"
 #include "net/io_thread.h"
 #include "protocol/text/json_writer.h"
-#include "routing/partition_state.h"
 
 namespace lockstep {
 

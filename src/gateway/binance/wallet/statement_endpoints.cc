@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "gateway/ledger/ledger_requests.h"
-#include "liabilities/proof_file.h"
+#include "history/liabilities/proof_file.h"
 
 namespace lockstep {
 namespace {

@@ -6,11 +6,11 @@
 #include <string_view>
 #include <utility>
 
+#include "client/routing/partition_view.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/spot/order_parameters.h"
 #include "gateway/fix/binance/list_request.h"
 #include "gateway/fix/binance/rest_parameters.h"
-#include "routing/partition_view.h"
 
 namespace lockstep::fix::binance {
 namespace {

@@ -12,6 +12,7 @@
 
 #include "base/strong_id.h"
 #include "base/time_units.h"
+#include "client/routing/partition_view.h"
 #include "gateway/fix/market/market_entries.h"
 #include "gateway/fix/market/market_view.h"
 #include "gateway/fix/session/fix_services.h"
@@ -24,7 +25,6 @@
 #include "market_data/price_levels.h"
 #include "protocol/entry.h"
 #include "protocol/frame.h"
-#include "routing/partition_view.h"
 
 namespace lockstep::fix {
 namespace {

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_view.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
 #include "gateway/fix/codec/tags.h"
@@ -17,8 +19,6 @@
 #include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/session/fix_services.h"
 #include "protocol/reference_data.h"
-#include "routing/partition_map.h"
-#include "routing/partition_view.h"
 
 namespace lockstep::fix {
 namespace {

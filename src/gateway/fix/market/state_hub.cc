@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "client/routing/partition_view.h"
 #include "gateway/fix/market/market_view.h"
 #include "gateway/fix/market/state_messages.h"
 #include "gateway/fix/plain/plain_session.h"
@@ -12,7 +13,6 @@
 #include "lockstep_sbe/StatusUpdate.h"
 #include "lockstep_sbe/SubscribeAck.h"
 #include "protocol/entry.h"
-#include "routing/partition_view.h"
 
 namespace lockstep::fix {
 namespace {

@@ -17,6 +17,7 @@
 #include "base/counter.h"
 #include "base/logging.h"
 #include "base/time_units.h"
+#include "client/routing/partition_view.h"
 #include "gateway/fix/codec/extra_tags.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
@@ -30,7 +31,6 @@
 #include "protocol/decimal.h"
 #include "protocol/rules.h"
 #include "protocol/sessions.h"
-#include "routing/partition_view.h"
 
 namespace lockstep::fix {
 namespace {

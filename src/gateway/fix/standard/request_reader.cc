@@ -8,6 +8,8 @@
 
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_view.h"
 #include "gateway/fix/codec/extra_tags.h"
 #include "gateway/fix/codec/field_values.h"
 #include "gateway/fix/codec/instrument_tags.h"
@@ -15,8 +17,6 @@
 #include "gateway/fix/standard/order_values.h"
 #include "gateway/fix/standard/request_note.h"
 #include "protocol/decimal.h"
-#include "routing/partition_map.h"
-#include "routing/partition_view.h"
 
 namespace lockstep::fix::standard {
 namespace {

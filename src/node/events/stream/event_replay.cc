@@ -13,7 +13,7 @@
 
 #include "base/os/fork_memory.h"
 #include "engine/engine_view.h"
-#include "event_format/event_sbe.h"
+#include "protocol/events/event_sbe.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {

@@ -17,8 +17,8 @@
 #include "base/logging.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
-#include "event_format/event_json.h"
-#include "event_format/event_sbe.h"
+#include "protocol/events/event_json.h"
+#include "protocol/events/event_sbe.h"
 
 namespace lockstep {
 namespace {

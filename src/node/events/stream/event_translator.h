@@ -17,9 +17,9 @@
 #include <vector>
 
 #include "engine/engine_view.h"
-#include "event_format/event_sbe.h"
 #include "lockstep/events.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "protocol/events/event_sbe.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {

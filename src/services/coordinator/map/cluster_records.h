@@ -11,8 +11,8 @@
 #include <string>
 
 #include "base/threads/work_queue.h"
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
-#include "routing/partition_map.h"
 #include "services/store/record_store.h"
 
 namespace lockstep {

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "base/status.h"
-#include "routing/partition_map.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep {
 

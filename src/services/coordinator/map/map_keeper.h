@@ -28,8 +28,8 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "net/io_thread.h"
-#include "routing/partition_map.h"
 #include "services/store/record_store.h"
 
 namespace lockstep {

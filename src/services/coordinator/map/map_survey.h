@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
-#include "routing/partition_map.h"
 #include "services/coordinator/map/cluster_records.h"
 #include "services/coordinator/map/map_keeper.h"
 #include "services/coordinator/map/node_map.h"

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "base/status.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_view.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
-#include "routing/partition_map.h"
-#include "routing/partition_view.h"
 
 namespace lockstep {
 

@@ -16,10 +16,10 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "client/routing/partition_map.h"
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "protocol/text/exchange_info_parts.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "recovery/reconcile/reconciler.h"
-#include "routing/partition_map.h"
 
 namespace lockstep {
 
