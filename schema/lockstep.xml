@@ -509,7 +509,7 @@
       <validValue name="CLOSED" description="The connection has ended">9</validValue>
       <validValue name="REFUSED" description="The step changed nothing. The stream and all numbers are 0">10</validValue>
       <validValue name="FORGOTTEN" description="The stream has ended, by a reset, by expiry, or to make room">11</validValue>
-      <validValue name="COPY" description="Since rules 9. Numbered. A sub-account's ExecutionReport in a firm's drop copy (src/protocol/drop_copy/report_copy.h)">12</validValue>
+      <validValue name="COPY" description="Since rules 9. Numbered. A sub-account's ExecutionReport in a firm's drop copy (src/protocol/report_copy.h)">12</validValue>
     </enum>
     <enum name="TimelineStepKind" encodingType="uint8" description="What a TimelineStep does: see Timelines in docs/matching.md">
       <validValue name="NONE">0</validValue>
@@ -1808,7 +1808,7 @@
     <data name="note" id="8" type="varString" description="Bytes that the step's SessionEvents return"/>
   </sbe:message>
 
-  <sbe:message name="CommitRecords" id="38" description="Since rules 9, from a node only. One piece of a batch of a service's records (src/engine/records/record_batch.h). The last piece commits the batch. Its request id is 0, and it has no events">
+  <sbe:message name="CommitRecords" id="38" description="Since rules 9, from a node only. One piece of a batch of a service's records (src/engine/state/record_batch.h). The last piece commits the batch. Its request id is 0, and it has no events">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="commit" id="2" type="uint64" description="The batch's random id"/>
     <field name="start" id="3" type="uint32" description="Where the piece begins in the batch"/>

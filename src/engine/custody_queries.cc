@@ -4,10 +4,10 @@
 #include <cstdint>
 
 #include "engine/commands/house_commands.h"
-#include "engine/custody/custody_tables.h"
 #include "engine/engine_parts.h"
 #include "engine/events/custody_events.h"
 #include "engine/events/event_writer.h"
+#include "engine/state/custody_tables.h"
 #include "protocol/custody.h"
 #include "protocol/query_kind.h"
 

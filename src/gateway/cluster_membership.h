@@ -14,7 +14,7 @@
 
 #include "base/leadership.h"
 #include "gateway/cluster_addresses.h"
-#include "gateway/offsite/offsite_position.h"
+#include "gateway/offsite_position.h"
 
 namespace lockstep {
 

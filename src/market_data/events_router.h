@@ -35,7 +35,7 @@
 #include "market_data/feed.h"
 #include "market_data/market_observer.h"
 #include "market_data/packet_feed.h"
-#include "market_data/state/state_fold.h"
+#include "market_data/state_fold.h"
 #include "market_data/symbol_feed.h"
 
 namespace lockstep {

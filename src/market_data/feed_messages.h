@@ -15,7 +15,7 @@
 #include "market_data/depth_fold.h"
 #include "market_data/feed.h"
 #include "market_data/order_book_fold.h"
-#include "market_data/state/state_fold.h"
+#include "market_data/state_fold.h"
 
 namespace lockstep {
 

@@ -15,7 +15,7 @@
 #include "market_data/feed.h"
 #include "market_data/feed_messages.h"
 #include "market_data/market_observer.h"
-#include "market_data/state/state_fold.h"
+#include "market_data/state_fold.h"
 #include "market_data/symbol_book.h"
 #include "market_data/topic.h"
 

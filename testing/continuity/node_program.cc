@@ -8,7 +8,7 @@
 #include <span>
 
 #include "admin/admin_gateway.h"
-#include "admin/witness/timeline_keeper.h"
+#include "admin/timeline_keeper.h"
 #include "auth/audit/audit_log.h"
 #include "auth/feed/account_reservations.h"
 #include "auth/feed/key_feed.h"
@@ -32,8 +32,8 @@
 #include "engine/matching_engine.h"
 #include "gateway/binance/binance_gateway.h"
 #include "gateway/cluster_membership.h"
-#include "gateway/offsite/offsite_position.h"
-#include "gateway/offsite/offsite_rule.h"
+#include "gateway/offsite_position.h"
+#include "gateway/offsite_rule.h"
 #include "history/api/history.h"
 #include "history/api/history_page.h"
 #include "lockstep_sbe/ActivateRules.h"

@@ -13,7 +13,7 @@
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
 #include "client/routing/partition_map.h"
-#include "services/coordinator/procedures/reconcile_procedure.h"
+#include "services/coordinator/reconcile_procedure.h"
 #include "testing/continuity/host.h"
 #include "testing/continuity/http_network.h"
 #include "testing/continuity/scheduler.h"

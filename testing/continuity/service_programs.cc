@@ -16,7 +16,7 @@
 #include "base/logging.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
-#include "engine/records/record_terms.h"
+#include "engine/state/record_terms.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "net/io_thread.h"

@@ -11,8 +11,8 @@
 #include "base/time_units.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
-#include "protocol/drop_copy/report_copy.h"
 #include "protocol/entry.h"
+#include "protocol/report_copy.h"
 #include "protocol/trailing_record.h"
 
 namespace lockstep::model {

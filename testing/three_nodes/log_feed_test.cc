@@ -8,8 +8,8 @@
 
 #include "base/digest_trail.h"
 #include "base/status.h"
-#include "recovery/backup/shipping/log_chunk.h"
-#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/log_chunk.h"
+#include "recovery/backup/log_follower.h"
 #include "sequencer/members/node_status.h"
 #include "testing/three_nodes/operations_fixture.h"
 

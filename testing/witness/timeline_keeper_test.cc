@@ -1,4 +1,4 @@
-#include "admin/witness/timeline_keeper.h"
+#include "admin/timeline_keeper.h"
 
 #include <gtest/gtest.h>
 

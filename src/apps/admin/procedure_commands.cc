@@ -26,9 +26,9 @@
 #include "net/http_request.h"
 #include "protocol/text/json_writer.h"
 #include "recovery/reconcile/reconciler.h"
+#include "services/coordinator/funds_drain.h"
 #include "services/coordinator/map/node_map.h"
-#include "services/coordinator/procedures/funds_drain.h"
-#include "services/coordinator/procedures/reconcile_procedure.h"
+#include "services/coordinator/reconcile_procedure.h"
 
 namespace lockstep {
 namespace {

@@ -1,4 +1,4 @@
-// Runs the procedures of services/coordinator/procedures. Their requests go to each cluster's leader, at
+// Runs the procedures of services/coordinator. Their requests go to each cluster's leader, at
 // the addresses in the Coordinator's map.
 #pragma once
 

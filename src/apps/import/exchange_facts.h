@@ -17,7 +17,7 @@
 #include "base/status.h"
 #include "protocol/custody.h"
 #include "protocol/reference_data.h"
-#include "services/auth/operators/user_import.h"
+#include "services/auth/user_import.h"
 
 namespace lockstep {
 

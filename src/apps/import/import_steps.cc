@@ -9,7 +9,7 @@
 #include <thread>
 #include <vector>
 
-#include "admin/imports/opening_plan.h"
+#include "admin/opening_plan.h"
 #include "base/hex.h"
 
 namespace lockstep {

@@ -11,10 +11,10 @@
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "engine/matching_engine.h"
-#include "engine/records/record_batch.h"
-#include "engine/records/record_table.h"
+#include "engine/state/record_batch.h"
+#include "engine/state/record_table.h"
 #include "protocol/entry.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "recovery/backup/store/store_transfer.h"
 
 namespace lockstep {

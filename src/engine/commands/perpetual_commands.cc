@@ -5,10 +5,10 @@
 
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
-#include "engine/losses/timeline_tables.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/accounts.h"
 #include "engine/state/order_visits.h"
+#include "engine/state/timeline_tables.h"
 
 namespace lockstep {
 namespace {

@@ -1,7 +1,7 @@
 #include "engine/commands/second_operator.h"
 
-#include "engine/custody/custody_tables.h"
 #include "engine/memory/hash.h"
+#include "engine/state/custody_tables.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/operator_stamp.h"

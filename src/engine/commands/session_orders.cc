@@ -5,11 +5,11 @@
 #include <string_view>
 
 #include "engine/checks/order_checks.h"
+#include "engine/commands/connection_guards.h"
+#include "engine/commands/firm_accounts.h"
 #include "engine/events/reporter.h"
-#include "engine/firms/firm_accounts.h"
-#include "engine/guards/connection_guards.h"
-#include "engine/sessions/session_places.h"
 #include "engine/state/order_visits.h"
+#include "engine/state/session_places.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"

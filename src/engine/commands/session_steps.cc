@@ -6,9 +6,9 @@
 
 #include "engine/checks/account_checks.h"
 #include "engine/checks/share_checks.h"
+#include "engine/commands/connection_guards.h"
+#include "engine/commands/firm_accounts.h"
 #include "engine/events/reporter.h"
-#include "engine/firms/firm_accounts.h"
-#include "engine/guards/connection_guards.h"
 #include "engine/memory/hash.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"

@@ -12,10 +12,10 @@
 #include "engine/matching/matcher.h"
 #include "engine/memory/keyed_table.h"
 #include "engine/perpetual/perpetual_markets.h"
-#include "engine/sessions/session_places.h"
-#include "engine/sessions/session_table.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
+#include "engine/state/session_places.h"
+#include "engine/state/session_table.h"
 #include "protocol/sessions.h"
 
 namespace lockstep {

@@ -3,8 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "engine/custody/custody_tables.h"
 #include "engine/events/event_writer.h"
+#include "engine/state/custody_tables.h"
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/CustodyBalance.h"
 #include "lockstep_sbe/CustodyTerms.h"

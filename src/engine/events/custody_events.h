@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "engine/custody/custody_tables.h"
 #include "engine/events/event_writer.h"
+#include "engine/state/custody_tables.h"
 #include "protocol/custody.h"
 
 namespace lockstep {

@@ -8,13 +8,13 @@
 
 #include "base/event_sink.h"
 #include "base/limits.h"
-#include "engine/sessions/session_places.h"
-#include "engine/sessions/session_table.h"
+#include "engine/state/session_places.h"
+#include "engine/state/session_table.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/SessionEvent.h"
-#include "protocol/drop_copy/report_copy.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
+#include "protocol/report_copy.h"
 
 namespace lockstep {
 namespace {

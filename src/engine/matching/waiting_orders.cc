@@ -2,7 +2,7 @@
 
 #include "engine/memory/hash.h"
 #include "engine/memory/keyed_table.h"
-#include "engine/sessions/guard_table.h"
+#include "engine/state/guard_table.h"
 #include "protocol/rules.h"
 #include "protocol/transfers.h"
 

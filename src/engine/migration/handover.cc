@@ -1,8 +1,8 @@
 #include "engine/migration/handover.h"
 
-#include "engine/losses/timeline_tables.h"
 #include "engine/state/order_locks.h"
 #include "engine/state/order_visits.h"
+#include "engine/state/timeline_tables.h"
 #include "lockstep_sbe/BookAction.h"
 
 namespace lockstep {

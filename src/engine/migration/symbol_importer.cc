@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "base/limits.h"
-#include "engine/accounts/account_table.h"
 #include "engine/book/order_book.h"
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
@@ -17,10 +16,11 @@
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/checks/order_checks.h"
+#include "engine/commands/held_countdowns.h"
 #include "engine/config/pool_sizes.h"
-#include "engine/guards/held_countdowns.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/required_rules.h"
+#include "engine/state/account_table.h"
 #include "engine/state/current_command.h"
 #include "engine/state/ledger.h"
 #include "engine/state/list_table.h"

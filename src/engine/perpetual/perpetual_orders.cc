@@ -6,7 +6,7 @@
 
 #include "engine/checks/book_probe.h"
 #include "engine/checks/order_checks.h"
-#include "engine/sessions/guard_table.h"
+#include "engine/state/guard_table.h"
 
 namespace lockstep {
 

@@ -5,7 +5,7 @@
 
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
-#include "engine/sessions/guard_table.h"
+#include "engine/state/guard_table.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "base/time_units.h"
-#include "engine/losses/timeline_tables.h"
+#include "engine/state/timeline_tables.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "protocol/timeline/timeline.h"

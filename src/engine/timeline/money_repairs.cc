@@ -10,10 +10,10 @@
 #include "engine/commands/second_operator.h"
 #include "engine/commands/transfer_commands.h"
 #include "engine/config/pool_sizes.h"
-#include "engine/losses/crossing_journal.h"
-#include "engine/losses/timeline_tables.h"
+#include "engine/state/crossing_journal.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
+#include "engine/state/timeline_tables.h"
 #include "engine/timeline/timeline_facts.h"
 #include "protocol/timeline/timeline.h"
 

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <span>
 
-#include "engine/deposits/free_funds.h"
+#include "engine/commands/free_funds.h"
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"

@@ -264,7 +264,7 @@ class EngineQueries final : public EgressSession {
   // Sets `opening`, or for kDepositAddresses `custody`; also `rows` and `more`.
   [[nodiscard]] bool QueryOpening(QueryKind kind, std::string_view name, std::uint64_t skip,
                                   std::int64_t received_ns, Done done);
-  // Sets `terms`, `rows` and `more`: see engine/terms/term_commands.h.
+  // Sets `terms`, `rows` and `more`: see engine/commands/term_commands.h.
   [[nodiscard]] bool QueryTerms(std::uint64_t skip, std::uint64_t known_revision,
                                 std::int64_t received_ns, Done done);
   // Sets `migration`.

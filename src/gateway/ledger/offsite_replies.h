@@ -13,7 +13,7 @@
 #include "base/clock.h"
 #include "gateway/api/api_call.h"
 #include "gateway/cluster_membership.h"
-#include "gateway/offsite/held_responses.h"
+#include "gateway/held_responses.h"
 #include "net/io_thread.h"
 
 namespace lockstep {

@@ -14,7 +14,7 @@
 
 #include "base/digest_trail.h"
 #include "base/os/data_directory.h"
-#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/log_follower.h"
 #include "sequencer/aeron/recording/log_guard.h"
 #include "sequencer/aeron/recording/recording_reader.h"
 #include "sequencer/skip/skipped_entries.h"

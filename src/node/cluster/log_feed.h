@@ -1,4 +1,4 @@
-// Serves this node's committed log to readers outside the cluster (recovery/backup/shipping/log_follower.h),
+// Serves this node's committed log to readers outside the cluster (recovery/backup/log_follower.h),
 // and remembers which part they still need.
 //
 // A thread of its own reads the recording's files, so no order waits for a reader.
@@ -18,7 +18,7 @@
 #include "base/threads/work_queue.h"
 #include "base/time_units.h"
 #include "node/config/exchange_config.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/state_machine_driver.h"

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "admin/ceilings/ceiling_watch.h"
+#include "admin/ceiling_watch.h"
 #include "admin/payment_ages.h"
 #include "auth/audit/audit_log.h"
 #include "base/latency_histogram.h"

@@ -19,7 +19,7 @@
 #include <utility>
 
 #include "base/status.h"
-#include "gateway/offsite/offsite_rule.h"
+#include "gateway/offsite_rule.h"
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"

@@ -9,7 +9,7 @@
 
 #include "node/config/exchange_config.h"
 #include "node/config/member_addresses.h"
-#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/log_follower.h"
 #include "recovery/backup/store/object_store.h"
 #include "recovery/backup/store/store_catalog.h"
 #include "recovery/backup/store/store_identity.h"

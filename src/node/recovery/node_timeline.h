@@ -11,7 +11,7 @@
 #include <span>
 #include <string>
 
-#include "admin/witness/timeline_keeper.h"
+#include "admin/timeline_keeper.h"
 #include "base/leadership.h"
 #include "base/status.h"
 #include "net/web/metrics.h"

@@ -7,7 +7,7 @@
 
 #include "auth/crypto/master_key.h"
 #include "base/status.h"
-#include "engine/records/record_table.h"
+#include "engine/state/record_table.h"
 #include "net/web_handler.h"
 #include "node/config/member_secret.h"
 #include "services/store/record_messages.h"

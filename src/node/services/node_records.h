@@ -17,7 +17,7 @@
 #include "base/clock.h"
 #include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"
-#include "engine/records/record_terms.h"
+#include "engine/state/record_terms.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"

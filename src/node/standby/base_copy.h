@@ -15,7 +15,7 @@
 #include "node/config/exchange_config.h"
 #include "recovery/backup/backup_client.h"
 #include "recovery/backup/backup_manifest.h"
-#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/log_follower.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {

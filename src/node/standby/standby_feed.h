@@ -17,7 +17,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
-#include "recovery/backup/shipping/log_follower.h"
+#include "recovery/backup/log_follower.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"
 

@@ -22,7 +22,7 @@
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {

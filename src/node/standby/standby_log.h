@@ -13,7 +13,7 @@
 
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "recovery/replay/log_source.h"
 
 namespace lockstep {

@@ -15,7 +15,7 @@
 #include "base/time_units.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/standby/standby_log.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "recovery/replay/replayer.h"
 
 namespace lockstep {

@@ -8,7 +8,7 @@
 
 #include "base/state_machine.h"
 #include "base/status.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 
 namespace lockstep {
 

@@ -17,7 +17,7 @@
 #include "base/time_units.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/kept_snapshots.h"
 #include "sequencer/snapshot_gate.h"

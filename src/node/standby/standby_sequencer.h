@@ -24,7 +24,7 @@
 #include "base/threads/waker.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/snapshot_gate.h"
 #include "sequencer/snapshot_keeper.h"

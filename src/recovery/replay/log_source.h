@@ -10,7 +10,7 @@
 #include <string>
 
 #include "base/status.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 
 namespace lockstep {
 

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "auth/feed/key_feed.h"
+#include "services/auth/customer_reset.h"
 #include "services/auth/feed_service.h"
-#include "services/auth/operators/customer_reset.h"
 #include "services/auth/service_fixture_for_test.h"
 
 namespace lockstep {

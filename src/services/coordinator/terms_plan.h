@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "admin/terms/customer_term.h"
+#include "admin/customer_term.h"
 
 namespace lockstep {
 

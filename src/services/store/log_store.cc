@@ -13,7 +13,7 @@
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "engine/records/record_batch.h"
+#include "engine/state/record_batch.h"
 #include "net/http_request.h"
 
 namespace lockstep {

@@ -19,7 +19,7 @@
 #include "auth/crypto/master_key.h"
 #include "base/clock.h"
 #include "base/status.h"
-#include "engine/records/record_terms.h"
+#include "engine/state/record_terms.h"
 #include "services/store/record_messages.h"
 #include "services/store/record_store.h"
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/time_units.h"
-#include "engine/records/record_table.h"
-#include "engine/records/record_terms.h"
+#include "engine/state/record_table.h"
+#include "engine/state/record_terms.h"
 #include "services/store/record_reads.h"
 
 namespace lockstep {

@@ -19,7 +19,7 @@
 
 #include "auth/crypto/master_key.h"
 #include "base/clock.h"
-#include "engine/records/record_batch.h"
+#include "engine/state/record_batch.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "services/store/record_messages.h"

@@ -13,7 +13,7 @@
 #include <string_view>
 
 #include "auth/crypto/master_key.h"
-#include "engine/records/record_terms.h"
+#include "engine/state/record_terms.h"
 
 namespace lockstep {
 

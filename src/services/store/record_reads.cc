@@ -6,8 +6,8 @@
 #include <ranges>
 
 #include "engine/matching_engine.h"
-#include "engine/records/record_batch.h"
-#include "engine/records/record_table.h"
+#include "engine/state/record_batch.h"
+#include "engine/state/record_table.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

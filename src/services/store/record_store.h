@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "base/status.h"
-#include "engine/records/record_terms.h"  // IWYU pragma: export
+#include "engine/state/record_terms.h"  // IWYU pragma: export
 
 namespace lockstep {
 

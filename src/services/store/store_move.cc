@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "auth/crypto/plain_bytes.h"
-#include "engine/records/record_table.h"
-#include "engine/records/record_terms.h"
+#include "engine/state/record_table.h"
+#include "engine/state/record_terms.h"
 #include "services/store/log_store.h"
 
 namespace lockstep {

@@ -21,8 +21,8 @@
 #include "history/api/session_messages.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/SessionEvent.h"
-#include "protocol/drop_copy/report_copy.h"
 #include "protocol/entry.h"
+#include "protocol/report_copy.h"
 #include "protocol/sessions.h"
 
 namespace lockstep::fix {

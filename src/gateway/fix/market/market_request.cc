@@ -16,8 +16,8 @@
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/market/market_entries.h"
 #include "gateway/fix/market/market_view.h"
-#include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/session/fix_services.h"
+#include "gateway/fix/session/rejection.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep::fix {

@@ -22,10 +22,10 @@
 #include "gateway/fix/market/market_view.h"
 #include "gateway/fix/market/security_list.h"
 #include "gateway/fix/market/state_messages.h"
-#include "gateway/fix/plain/plain_session.h"
-#include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/fix_session.h"
+#include "gateway/fix/session/plain_session.h"
+#include "gateway/fix/session/rejection.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep::fix {

@@ -12,7 +12,7 @@
 #include "gateway/fix/codec/message_writer.h"
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/market/market_entries.h"
-#include "gateway/fix/plain/plain_session.h"
+#include "gateway/fix/session/plain_session.h"
 #include "market_data/depth_fold.h"
 #include "market_data/depth_replica.h"
 #include "market_data/price_levels.h"

@@ -9,7 +9,7 @@
 #include "base/time_units.h"
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/market/market_entries.h"
-#include "gateway/fix/plain/rejection.h"
+#include "gateway/fix/session/rejection.h"
 #include "lockstep_sbe/MarkPriceUpdate.h"
 #include "lockstep_sbe/StatusUpdate.h"
 #include "protocol/contracts.h"

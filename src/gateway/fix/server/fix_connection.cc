@@ -11,9 +11,9 @@
 
 #include "base/counter.h"
 #include "gateway/fix/codec/tags.h"
-#include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/server/fix_loop.h"
 #include "gateway/fix/session/fix_counters.h"
+#include "gateway/fix/session/rejection.h"
 #include "gateway/shares/customer_share.h"
 #include "gateway/shares/demand.h"
 #include "net/port_counters.h"

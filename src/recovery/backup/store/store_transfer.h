@@ -12,7 +12,7 @@
 
 #include "base/status.h"
 #include "recovery/backup/backup_manifest.h"
-#include "recovery/backup/shipping/log_chunk.h"
+#include "recovery/backup/log_chunk.h"
 #include "recovery/backup/store/object_store.h"
 #include "recovery/backup/store/store_catalog.h"
 

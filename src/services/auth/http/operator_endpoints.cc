@@ -27,11 +27,11 @@
 #include "services/auth/auth_error.h"
 #include "services/auth/auth_service.h"
 #include "services/auth/credentials/password_code.h"
+#include "services/auth/customer_reset.h"
 #include "services/auth/feed_service.h"
 #include "services/auth/http/auth_endpoint.h"
 #include "services/auth/http/endpoint_helpers.h"
-#include "services/auth/operators/customer_reset.h"
-#include "services/auth/operators/user_import.h"
+#include "services/auth/user_import.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_service.h"
 

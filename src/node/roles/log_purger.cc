@@ -1,0 +1,81 @@
+#include "node/roles/log_purger.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "base/logging.h"
+#include "base/time_units.h"
+#include "sequencer/kept_snapshots.h"
+#include "sequencer/members/purge_rule.h"
+
+namespace lockstep {
+
+Status LogPurger::Request(std::int64_t position) {
+  const std::int64_t needed = parts_.sequencer.older_snapshot_position();
+  if (needed == 0) {
+    return {
+        StatusCode::kInvalidArgument,
+        "nothing can be removed: this node has fewer than two snapshots, so a restart needs the "
+        "whole log"};
+  }
+  if (position <= 0 || position > needed) {
+    return {
+        StatusCode::kInvalidArgument,
+        fmt::format("position must be from 1 to {}: a restart needs the log after that", needed)};
+  }
+  requested_.store(position);
+  return Status::Ok();
+}
+
+void LogPurger::Step() {
+  if (const std::int64_t snapshot = parts_.sequencer.snapshot_position();
+      std::exchange(kept_for_snapshot_, snapshot) != snapshot) {
+    kept_from_ =
+        KeptSnapshots(parts_.config.data_directory, parts_.config.event_keep_bytes).Update();
+  }
+  std::int64_t position = requested_.load();
+  // A purge that is requested meanwhile runs on the next call.
+  if (position != 0 && Purge(position)) {
+    requested_.compare_exchange_strong(position, 0);
+  }
+  PurgeIfDue();
+}
+
+void LogPurger::PurgeIfDue() {
+  if (parts_.sequencer.log_start() < 0) {
+    return parts_.sequencer.FindLogStart();
+  }
+  // A client that has fetched a copy asks for the log after it next.
+  constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
+  if (parts_.backup.WasUsedWithin(std::min(kHoldAfterCopyNs, parts_.config.absence_limit_ns))) {
+    return;
+  }
+  std::vector<LogNeed> needs = parts_.peers.LogNeeds();
+  needs.push_back({.older_snapshot = parts_.sequencer.older_snapshot_position()});
+  const std::int64_t position = std::min({PurgeablePosition(needs, parts_.config.absence_limit_ns),
+                                          parts_.feed.NeededFrom(), kept_from_});
+  // Only whole segments can be removed.
+  if (parts_.config.absence_limit_ns != 0 && position > purged_for_ &&
+      position - parts_.sequencer.log_start() >=
+          static_cast<std::int64_t>(parts_.config.aeron.segment_bytes)) {
+    purged_for_ = Purge(position) ? position : purged_for_;
+  }
+}
+
+bool LogPurger::Purge(std::int64_t position) {
+  const std::int64_t before = parts_.sequencer.log_start();
+  if (Status purged = parts_.sequencer.PurgeLog(position); !purged.ok()) {
+    if (purged.code() == StatusCode::kUnavailable) {
+      return false;
+    }
+    LogWarning("cluster", "{}", purged.message());
+  } else if (parts_.sequencer.log_start() != before) {
+    LogInfo("cluster", "the log before position {} was removed", parts_.sequencer.log_start());
+  }
+  return true;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,134 @@
+#include "services/auth/user_import.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+#include "protocol/registered_accounts.h"
+#include "services/auth/account_owners.h"
+#include "services/auth/credentials/password_code.h"
+#include "services/auth/user_changes.h"
+#include "services/auth/user_records.h"
+#include "services/auth/user_roles.h"
+#include "services/store/record_store.h"
+
+namespace lockstep {
+namespace {
+
+// A user takes three records. The others are the next id, the audit log and their like.
+constexpr std::size_t kImportedPerCommit = (RecordStore::kMaxWrites - 8) / 3;
+constexpr std::size_t kListedUsersPerPage = 1'000;
+// In the log: three records with their overhead, and a share of an audit line.
+constexpr std::uint64_t kImportedUserBytes = 1'200;
+
+bool AwaitsCode(const User& user) {
+  return user.password.empty() && RolesOf(user) == 0 &&
+         (user.is_new || user.password_code.hash.empty());
+}
+
+ListedUser ToListedUser(Vault::Transaction& transaction, const User& user) {
+  ListedUser listed{.name = user.name,
+                    .account = user.accounts.at(0).id,
+                    .import_name = user.import_name,
+                    .awaits_code = !user.import_name.empty() && AwaitsCode(user)};
+  if (listed.awaits_code && HasValidPasswordCode(transaction, user)) {
+    listed.code_id = IdOfPasswordCode(user.password_code.hash);
+    listed.code_expires_ms = user.password_code.expires_ms;
+  }
+  return listed;
+}
+
+// With `is_optimistic`, none of the users is read: a read costs a request to the store.
+AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transaction,
+                                                      const Caller& caller,
+                                                      const UserImport& import,
+                                                      std::span<const UserToImport> users,
+                                                      bool is_optimistic) {
+  std::vector<ListedUser> listed;
+  std::string created;
+  std::string renewed;
+  for (const UserToImport& one : users) {
+    if (is_optimistic) {
+      transaction.AssumeAbsent(UserRecordName(one.name));
+    }
+    const PasswordCode code{.hash = one.code_hash,
+                            .expires_ms = transaction.NowMs() + import.code_life_ms,
+                            .timeline = transaction.Timeline()};
+    auto user = ReadUserRecord(transaction, one.name);
+    if (!user) {
+      transaction.MarkAsAddition();
+      user = User{.name = one.name,
+                  .created_ms = transaction.NowMs(),
+                  .accounts = {OpenAccount(transaction, "main")},
+                  .import_name = import.name,
+                  .is_new = true,
+                  .password_code = code};
+      const std::uint64_t account = user->accounts[0].id;
+      if (account > kLastRegisteredAccount) {
+        return Refuse(AuthErrorKind::kConflict, "The account ids are used up.");
+      }
+      RecordOwner(transaction, *user, account);
+      WriteUserRecord(transaction, *user);
+      // Only the first account may skip ids.
+      if (is_optimistic && created.empty()) {
+        AssumeUnusedAccounts(transaction, users.size() - 1);
+      }
+      created += (created.empty() ? "" : ",") + one.name + ":" + std::to_string(account);
+    } else if (import.renews_codes && user->import_name == import.name && AwaitsCode(*user) &&
+               user->password_code.hash != code.hash) {
+      user->password_code = code;
+      AnnounceNewCredentials(transaction, *user);
+      WriteUserRecord(transaction, *user);
+      renewed += (renewed.empty() ? "" : ",") + one.name;
+    }
+    listed.push_back(ToListedUser(transaction, *user));
+  }
+  if (!created.empty() || !renewed.empty()) {
+    LogDone(transaction, caller, "IMPORT_USERS", "",
+            {{"import", import.name}, {"created", created}, {"newCodes", renewed}});
+  }
+  return listed;
+}
+
+}  // namespace
+
+AuthResult<std::vector<ListedUser>> ImportUsers(Vault& vault, const Caller& caller,
+                                                const UserImport& import,
+                                                std::span<const UserToImport> users) {
+  std::vector<ListedUser> all;
+  while (!users.empty()) {
+    const auto part = users.first(std::min(users.size(), kImportedPerCommit));
+    users = users.subspan(part.size());
+    bool is_optimistic = !import.renews_codes;
+    const auto listed = vault.Transact([&](Vault::Transaction& transaction) {
+      return ImportInOneCommit(transaction, caller, import, part,
+                               std::exchange(is_optimistic, false));
+    });
+    if (!listed) {
+      return listed;
+    }
+    all.insert(all.end(), listed->begin(), listed->end());
+  }
+  return all;
+}
+
+AuthResult<UserPage> ListUsers(Vault& vault, const std::string& after_name) {
+  const auto records = vault.List(
+      kUserRecords, after_name.empty() ? "" : UserRecordName(after_name), kListedUsersPerPage);
+  const auto room = records ? vault.store().Room() : std::nullopt;
+  if (!records || !room) {
+    return Refuse(AuthErrorKind::kStoreFailed);
+  }
+  return vault.Transact([&](Vault::Transaction& transaction) -> AuthResult<UserPage> {
+    UserPage page;
+    if (*room) {
+      page.room = **room / kImportedUserBytes;
+    }
+    for (const Vault::OpenedRecord& record : *records) {
+      page.users.push_back(ToListedUser(transaction, UserFromJson(record.text)));
+    }
+    return page;
+  });
+}
+
+}  // namespace lockstep
