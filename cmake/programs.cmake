@@ -34,7 +34,9 @@ function(lockstep_programs)
     return()
   endif()
 
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bench/*.cc)
+  set(library_bench ${CMAKE_SOURCE_DIR}/bench/engine/library_bench.cc)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bench/*.cc)
+  list(REMOVE_ITEM sources ${library_bench})
   add_executable(lockstep-tools ${sources} ${CMAKE_SOURCE_DIR}/src/apps/common/command_line.cc ${processor_check})
   target_link_libraries(lockstep-tools PRIVATE lockstep_engine_for_programs ${hot} lockstep_launch ${all})
   # The load generator must not be the bottleneck of a benchmark, so it is not compiled as cold code.
@@ -43,7 +45,7 @@ function(lockstep_programs)
   add_dependencies(programs lockstep-tools)
 
   # Measures the library as its users link it.
-  add_executable(library_bench EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/bench/library/library_bench.cc ${CMAKE_SOURCE_DIR}/bench/standard_flow.cc)
+  add_executable(library_bench EXCLUDE_FROM_ALL ${library_bench} ${CMAKE_SOURCE_DIR}/bench/engine/standard_flow.cc)
   target_compile_options(library_bench PRIVATE -iquote ${CMAKE_SOURCE_DIR})
   target_link_libraries(library_bench PRIVATE Lockstep::engine lockstep_protocol lockstep_options PkgConfig::ZSTD)
 

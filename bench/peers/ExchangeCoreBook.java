@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs a standard order flow tape (bench/standard_flow.h) through exchange-core's fastest order
+ * Runs a standard order flow tape (bench/engine/standard_flow.h) through exchange-core's fastest order
  * book, and prints one line of JSON: rates in million commands a second, and the trade hash.
  *
  * <p>Only the book runs, without exchange-core's ledger, risk checks and ring buffers.

@@ -1,0 +1,102 @@
+// The standard order flow through Lockstep::engine, on the market of `lockstep bench engine`.
+//
+//  library_bench FLOW [RUNS]
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <span>
+#include <vector>
+
+#include "base/assert.h"
+#include "base/strings.h"
+#include "bench/engine/standard_flow.h"
+#include "lockstep/engine.h"
+
+namespace {
+
+namespace engine = lockstep::engine;
+
+constexpr std::uint32_t kMarket = 1;
+
+struct TradeCounter final : engine::Listener {
+  void OnTrade(const engine::Trade& trade) override {
+    ++trades;
+    volume += trade.quantity;
+  }
+
+  long long trades = 0;
+  long long volume = 0;
+};
+
+void OpenMarket(engine::Engine& exchange) {
+  constexpr std::int64_t kFunds = 1'000'000'000'000'000;
+  LOCKSTEP_ASSERT(exchange.CreateAsset({.id = 1, .name = "BASE", .decimals = 0}).ok());
+  LOCKSTEP_ASSERT(exchange.CreateAsset({.id = 2, .name = "QUOTE", .decimals = 8}).ok());
+  const engine::Market market{.id = kMarket,
+                              .name = "BASEQUOTE",
+                              .base = 1,
+                              .quote = 2,
+                              .price_decimals = 6,
+                              .maker_fee_ppm = 1'000,
+                              .taker_fee_ppm = 1'000};
+  LOCKSTEP_ASSERT(exchange.CreateMarket(market).ok());
+  for (std::uint64_t account = 1; account <= 1'000; ++account) {
+    LOCKSTEP_ASSERT(exchange.CreateAccount(account).ok() &&
+                    exchange.Deposit(account, 1, kFunds).ok() &&
+                    exchange.Deposit(account, 2, kFunds).ok());
+  }
+}
+
+// Not inlined, so that callgrind can count its instructions. Returns the rejections.
+[[gnu::noinline]] long long SendFlow(engine::Engine& exchange,
+                                     std::span<const lockstep::FlowRecord> records) {
+  long long rejects = 0;
+  for (const lockstep::FlowRecord& record : records) {
+    const engine::OrderRef order{record.owner, kMarket, record.order_id};
+    const engine::Result result =
+        record.type == 4 ? exchange.Replace(order, record.price)
+        : record.type == 3
+            ? exchange.Cancel(order)
+            : exchange.Place({.account = record.owner,
+                              .market = kMarket,
+                              .side = record.side == 1 ? engine::Side::kBuy : engine::Side::kSell,
+                              .price = record.price,
+                              .quantity = record.quantity,
+                              .time_in_force = engine::TimeInForce{record.type}});
+    rejects += result.ok() ? 0 : 1;
+  }
+  return rejects;
+}
+
+}  // namespace
+
+int main(int count, char** arguments) {
+  const auto flow = lockstep::ReadStandardFlow(count > 1 ? arguments[1] : "FLOW");
+  if (!flow) {
+    std::fprintf(stderr, "library_bench: %s\n", flow.error().message().c_str());
+    return 1;
+  }
+  const std::span<const lockstep::FlowRecord> records(flow->records);
+  const std::size_t commands = records.size() - flow->prefill;
+  std::vector<double> rates(count > 2 ? std::max(lockstep::LeadingNumber(arguments[2], 1U), 1U)
+                                      : 5);
+  for (double& rate : rates) {
+    TradeCounter counter;
+    engine::Engine exchange(counter);
+    OpenMarket(exchange);
+    long long rejects = SendFlow(exchange, records.first(flow->prefill));
+    const auto start = std::chrono::steady_clock::now();
+    rejects += SendFlow(exchange, records.last(commands));
+    const std::chrono::duration<double, std::micro> took = std::chrono::steady_clock::now() - start;
+    rate = static_cast<double>(commands) / took.count();
+    if (&rate == rates.data()) {
+      std::printf("  tape        %lld trades, volume %lld; %lld rejects\n", counter.trades,
+                  counter.volume, rejects);
+    }
+  }
+  std::ranges::sort(rates);
+  std::printf("  throughput  %.2f million calls a second (median of %zu runs)\n",
+              rates[rates.size() / 2], rates.size());
+}
