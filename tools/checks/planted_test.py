@@ -62,6 +62,10 @@ class Sources(Gate):
                 path = self.write(f"src/{folder}/planted.h", f'#include "{target}"\n')
                 self.fires(f"src/{folder} must not include {target}", self.check("dependencies.py"), self.root)
                 os.unlink(path)
+        self.write("src/admin/planted_test.cc", '#include "recovery/backup/a.h"\n')
+        self.fires("src/admin must not include recovery/backup/a.h, which comes later in the order", self.check("dependencies.py"), self.root)
+        self.write("src/attic/a.h", "\n")
+        self.fires("src/attic/a.h:1: src/ has only these folders", self.check("dependencies.py"), self.root)
         self.write("src/engine/attic/a.h", "\n")
         self.fires("the folder src/engine/attic", self.check("dependencies.py"), self.root)
 
