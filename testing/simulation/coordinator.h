@@ -1,6 +1,6 @@
 // A simulated Coordinator that completes transfers between two clusters, as
-// services/coordinator/transfer_driver.h does. It is stateless: it polls the open transfers and sends the
-// next command for each. Its commands arrive late, twice or not at all. A run has several
+// services/coordinator/transfer_driver.h does. It is stateless: it polls the open transfers and
+// sends the next command for each. Its commands arrive late, twice or not at all. A run has several
 // Coordinators, which are unaware of each other.
 //
 // Threads: one.

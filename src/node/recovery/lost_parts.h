@@ -3,8 +3,8 @@
 //
 // Silently recreating the missing part would show a market without orders, a market without
 // history, or an empty audit trail. DATA/contents lists which parts existed
-// (services/store/directory_contents.h). An exchange also detects a missing log from snapshots or history
-// rows, which can only have come from a log.
+// (services/store/directory_contents.h). An exchange also detects a missing log from snapshots or
+// history rows, which can only have come from a log.
 //
 // `lockstep exchange`:
 //

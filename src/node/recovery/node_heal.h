@@ -6,8 +6,8 @@
 //    leadership and stops serving from a wrong state.
 // 2. Before it opens any data, it waits for a majority that does not need its data
 //    (sequencer/members/heal_rule.h), and copies the data of one of those nodes.
-// 3. The copy replaces the old data (recovery/backup/restore.h), which is kept as evidence if there is disk
-//    space. Then the node starts normally.
+// 3. The copy replaces the old data (recovery/backup/restore.h), which is kept as evidence if there
+//    is disk space. Then the node starts normally.
 //
 // After any interruption, the next start resumes. The keys and the audit log belong to the node and
 // are kept. `lockstep cluster reseed` does the same manually.

@@ -1,4 +1,5 @@
-// Forwards a request for demo funds to the one cluster that credits them (client/routing/demo_routes.h).
+// Forwards a request for demo funds to the one cluster that credits them
+// (client/routing/demo_routes.h).
 //
 // All other clusters must first confirm that the account is empty. A cluster without `--dev` never
 // confirms, and its error is the client's response.
