@@ -19,6 +19,7 @@ option(LOCKSTEP_LTO "Optimise the engine of a release as a whole" ON)
 option(LOCKSTEP_UNITY "Compile several files as one: a whole build is quicker, a change of one file slower" ON)
 set(LOCKSTEP_X86_LEVEL 3 CACHE STRING "The x86-64 level that the programs need: 2 (SSE4.2) or 3 (AVX2)")
 set(LOCKSTEP_SANITIZE "" CACHE STRING "address (with undefined), thread, fuzzer or empty")
+set(LOCKSTEP_SANITIZE_LEVEL 0 CACHE STRING "The optimisation level of a sanitizer build: 1 pays only in a long run")
 
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)

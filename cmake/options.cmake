@@ -35,7 +35,7 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 # Sanitizer builds are only for tests. Low optimisation halves the combined build and test time.
 if(LOCKSTEP_SANITIZE)
-  set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
+  set(CMAKE_CXX_FLAGS_DEBUG "-O${LOCKSTEP_SANITIZE_LEVEL} -g1")
 endif()
 if(NOT LOCKSTEP_SANITIZE STREQUAL "" AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   message(FATAL_ERROR "sanitizers are clang's: use the presets asan, tsan and fuzz")

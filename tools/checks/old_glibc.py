@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the programs use nothing of glibc and Linux that the release archive's older headers lack: old_glibc.py SYSROOT [ROOT]
 
-Building the archive takes a quarter of an hour. This check takes seconds: it lists the functions and constants that only this machine's headers
+Building the archive takes many minutes. This check takes seconds: it lists the functions and constants that only this machine's headers
 declare, and looks for them in our sources. It does not notice a change in another library, or in the compiler."""
 
 import os

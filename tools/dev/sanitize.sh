@@ -37,11 +37,7 @@ sanitize_analyzer() {
   lint analyzer --analyzer "${folders[@]}"
 }
 
-sanitize_fuzz() {
-  compile fuzz fuzzers
-  say "fuzzing"
-  fuzz "${FUZZ_RUNS:-50000}"
-}
+sanitize_fuzz() { fuzz fuzz "${FUZZ_RUNS:-50000}"; }
 
 need_disk 6
 [ ${#folders[@]} -eq 0 ] || [ ${#jobs[@]} -gt 0 ] || jobs=(asan tsan analyzer)

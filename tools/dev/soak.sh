@@ -121,8 +121,7 @@ soak_tsan() {
 
 soak_fuzz() {
   setup sanitize
-  compile fuzz fuzzers
-  FUZZ_SEED=${FUZZ_SEED:-0} fuzz $((rounds * 10000))
+  FUZZ_SEED=${FUZZ_SEED:-0} fuzz fuzz-long $((rounds * 10000))
 }
 
 soak_tidy() {

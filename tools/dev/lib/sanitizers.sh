@@ -25,16 +25,18 @@ build_and_test() {  # preset executable…
 }
 
 # Every fuzzer starts from the same seed. FUZZ_SEED=0 picks a random seed.
-fuzz() {  # runs
-  local source name runs pids=() names=() at code
+fuzz() {  # preset runs
+  local build=build/$1 source name runs pids=() names=() at code
+  compile "$1" fuzzers
+  say "fuzzing"
   for source in testing/fuzz/*_fuzz.cc; do
     name=$(basename "$source" .cc)
-    runs=$1
+    runs=$2
     [ "$name" != fix_session_fuzz ] || runs=$((runs / 10))  # each run starts an engine
-    rm -rf "build/fuzz/found/$name"
-    mkdir -p "build/fuzz/found/$name" "build/fuzz/corpus/${name%_fuzz}"
-    "build/fuzz/$name" -seed="${FUZZ_SEED:-1}" -runs="$runs" -rss_limit_mb=2048 -artifact_prefix="build/logs/$name-" \
-      "build/fuzz/found/$name" "build/fuzz/corpus/${name%_fuzz}" >"build/logs/fuzz-$name.log" 2>&1 &
+    rm -rf "$build/found/$name"
+    mkdir -p "$build/found/$name" "$build/corpus/${name%_fuzz}"
+    "$build/$name" -seed="${FUZZ_SEED:-1}" -runs="$runs" -rss_limit_mb=2048 -artifact_prefix="build/logs/$name-" \
+      "$build/found/$name" "$build/corpus/${name%_fuzz}" >"build/logs/fuzz-$name.log" 2>&1 &
     pids+=("$!") names+=("$name")
   done
   for at in "${!pids[@]}"; do
