@@ -5,11 +5,6 @@ function(lockstep_programs)
   set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
 
   lockstep_sources(apps apps sources)
-  # lockstep_commands contains main, so apps_test compiles the files that it tests.
-  get_property(tested GLOBAL PROPERTY LOCKSTEP_TESTS_apps)
-  list(TRANSFORM tested REPLACE "_test\\.cc$" ".cc")
-  list(FILTER tested EXCLUDE REGEX "/command_error\\.cc$")  # only a header
-  set_property(GLOBAL APPEND PROPERTY LOCKSTEP_TESTS_apps ${tested})
   set(processor_check ${CMAKE_SOURCE_DIR}/src/apps/processor_check.cc)  # unreferenced, so the linker would drop it from a library
   list(REMOVE_ITEM sources ${processor_check})
   add_library(lockstep_commands STATIC ${sources})
