@@ -15,8 +15,8 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "bench/engine/flow_entries.h"
 #include "bench/engine/standalone_engine.h"
-#include "bench/engine/standard_flow.h"
 #include "lockstep_sbe/ActivateRules.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/ChangeHolding.h"
@@ -238,7 +238,7 @@ bool MeasureQuietSeconds(std::uint32_t positions) {
 // and both reduce what their accounts first traded.
 EncodedEntries EncodeTrades(std::uint32_t pairs, std::uint32_t round, std::uint32_t per_entry) {
   constexpr std::uint64_t kStride = 7'919;  // scatters consecutive accesses across memory
-  EncodedEntries entries{.bytes = {}, .offsets = {0}, .commands = {}};
+  EncodedEntries entries;
   std::vector<std::byte> buffer(limits::kMaxBatchBytes);
   EntryBuilder entry(buffer.data(), buffer.size());
   for (std::uint32_t first = 0; first < 2 * pairs; first += per_entry) {
@@ -252,18 +252,15 @@ EncodedEntries EncodeTrades(std::uint32_t pairs, std::uint32_t round, std::uint3
                 kFirstPrice, 1);
       LOCKSTEP_ASSERT(entry.Add({message, kMessageHeaderBytes + command.encodedLength()}));
     }
-    const std::span<const std::byte> bytes = entry.Finish();
-    entries.bytes.insert(entries.bytes.end(), bytes.begin(), bytes.end());
-    entries.offsets.push_back(entries.bytes.size());
-    entries.commands.push_back(entry.count());
+    entries.Add(entry.Finish());
   }
   return entries;
 }
 
 // Not inlined, so that callgrind can count only these instructions.
 [[gnu::noinline]] void ApplyTrades(StandaloneEngine& market, const EncodedEntries& entries) {
-  for (std::size_t i = 0; i < entries.commands.size(); ++i) {
-    market.Apply({&entries.bytes[entries.offsets[i]], entries.offsets[i + 1] - entries.offsets[i]});
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    market.Apply(entries[i]);
   }
 }
 

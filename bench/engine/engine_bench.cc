@@ -16,6 +16,7 @@
 
 #include "base/histogram.h"
 #include "base/limits.h"
+#include "bench/engine/flow_entries.h"
 #include "bench/engine/standard_flow.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/Reject.h"
@@ -32,8 +33,8 @@ struct EngineArguments {
   int latency_runs = 3;
   std::size_t commands = SIZE_MAX;
   std::size_t batch_bytes = limits::kMinBatchBytes;
-  std::uint32_t rules = 0;
   FlowStyle style;
+  bool verifies = true;
   bool json = false;
 };
 
@@ -42,6 +43,25 @@ constexpr std::uint64_t kHashStart = 1'469'598'103'934'665'603ULL;
 std::uint64_t HashWord(std::uint64_t hash, std::uint64_t word) {
   return (hash ^ word) * 1'099'511'628'211ULL;
 }
+
+std::uint64_t HashBytes(std::uint64_t hash, std::span<const std::byte> bytes) {
+  for (std::size_t at = 0; at < bytes.size(); at += sizeof(std::uint64_t)) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, &bytes[at], std::min(sizeof(word), bytes.size() - at));
+    hash = HashWord(hash, word);
+    hash ^= hash >> 32U;  // or a word's high bits would reach only the hash's high bits
+  }
+  return hash;
+}
+
+struct SnapshotHasher final : SnapshotWriter {
+  bool Write(std::span<const std::byte> bytes) override {
+    hash = HashBytes(hash, bytes);
+    return true;
+  }
+
+  std::uint64_t hash = kHashStart;
+};
 
 // The totals that the tape's authors published, recomputed from our events.
 struct Tally {
@@ -105,11 +125,7 @@ class BenchSink final : public EventSink {
   }
 
   void HashLastEvent() {
-    for (std::size_t at = 0; at < last_event_.size(); at += sizeof(std::uint64_t)) {
-      std::uint64_t word = 0;
-      std::memcpy(&word, &last_event_[at], std::min(sizeof(word), last_event_.size() - at));
-      tally_.events_hash = HashWord(tally_.events_hash, word);
-    }
+    tally_.events_hash = HashBytes(tally_.events_hash, last_event_);
     last_event_ = {};
   }
 
@@ -119,33 +135,24 @@ class BenchSink final : public EventSink {
   Tally tally_;
 };
 
-// A fresh engine with an open market and a prefilled book.
+struct TimedEntry {
+  std::span<const std::byte> bytes;
+  std::int64_t time_ns;
+};
+
+// A fresh engine with the default pools, open markets and prefilled books.
 class TestBed {
  public:
-  TestBed(const EncodedEntries& market, const EncodedEntries& prefill, bool is_counting)
-      : sink_(is_counting),
-        engine_(std::make_unique<MatchingEngine>(EngineLimits{.max_accounts = 65'536,
-                                                              .max_account_symbols = 1U << 18U,
-                                                              .max_requests = 1U << 22U,
-                                                              .prefault = true},
-                                                 sink_)) {
-    for (std::size_t i = 0; i < market.commands.size(); ++i) {
-      Apply(market, i);
+  TestBed(const EncodedFlow& flow, bool is_counting)
+      : sink_(is_counting), engine_(std::make_unique<MatchingEngine>(EngineLimits{}, sink_)) {
+    while (engine_->PrefaultMemory()) {  // as a node does when it starts
     }
-    for (std::size_t i = 0; i < prefill.commands.size(); ++i) {
-      Apply(prefill, i);
+    for (std::size_t i = 0; i < flow.first_measured; ++i) {
+      Apply({flow.entries[i], flow.entries.times_ns[i]});
     }
   }
 
-  void Apply(const EncodedEntries& entries, std::size_t i) {
-    const std::size_t begin = entries.offsets[i];
-    Apply({&entries.bytes[begin], entries.offsets[i + 1] - begin});
-  }
-  void Apply(std::span<const std::byte> entry) {
-    position_ += 1;
-    time_ns_ += 1'000;
-    engine_->Apply(position_, time_ns_, entry);
-  }
+  void Apply(const TimedEntry& entry) { engine_->Apply(++position_, entry.time_ns, entry.bytes); }
 
   [[nodiscard]] const Tally& FinishTally() { return sink_.Finish(); }
   [[nodiscard]] const MatchingEngine& engine() const { return *engine_; }
@@ -154,7 +161,6 @@ class TestBed {
   BenchSink sink_;
   std::unique_ptr<MatchingEngine> engine_;
   std::int64_t position_ = 0;
-  std::int64_t time_ns_ = 0;
 };
 
 #ifdef __x86_64__
@@ -204,81 +210,85 @@ std::uint64_t StampCost() {
   return costs[5'000];
 }
 
-// Not inlined, so that callgrind can count only the engine's instructions (docs/benchmarks.md).
-[[gnu::noinline]] void ApplyGroup(TestBed& bed, const EncodedEntries& entries, std::size_t first,
-                                  std::size_t last, const std::byte* block) {
-  const std::size_t base = entries.offsets[first];
-  for (std::size_t i = first; i < last; ++i) {
-    const std::size_t begin = entries.offsets[i];
-    bed.Apply({block + (begin - base), entries.offsets[i + 1] - begin});
+// Not inlined, so that callgrind can count only the engine's instructions (instructions.py).
+[[gnu::noinline]] void ApplyGroup(TestBed& bed, std::span<const TimedEntry> group) {
+  for (const TimedEntry& entry : group) {
+    bed.Apply(entry);
   }
 }
 
-// Times all entries together. A real sequencer hands over an entry while it is still in cache, so
-// each group of entries is first copied to a small block, outside the timed section.
-std::uint64_t TimeAll(TestBed& bed, const EncodedEntries& entries) {
-  constexpr std::size_t kGroup = 32;
-  std::vector<std::byte> block(kGroup * limits::kMaxBatchBytes);
-  std::uint64_t total = 0;
-  for (std::size_t first = 0; first < entries.commands.size(); first += kGroup) {
-    const std::size_t last = std::min(first + kGroup, entries.commands.size());
-    const std::size_t base = entries.offsets[first];
-    std::memcpy(block.data(), &entries.bytes[base], entries.offsets[last] - base);
+// Times the measured entries in groups of this many, and calls `record(stamps)` for each group. A
+// real sequencer hands over an entry while it is still in cache, so each group is first copied to a
+// small block, outside the timed section.
+template <class Record>
+void TimeGroups(const EncodedFlow& flow, std::size_t group, Record&& record) {
+  const EncodedEntries& entries = flow.entries;
+  TestBed bed(flow, false);
+  std::vector<std::byte> block(group * limits::kMaxBatchBytes);
+  std::vector<TimedEntry> copies;
+  for (std::size_t first = flow.first_measured; first < entries.size(); first += group) {
+    copies.clear();
+    std::byte* free = block.data();
+    for (std::size_t i = first; i < std::min(first + group, entries.size()); ++i) {
+      copies.push_back({{free, entries[i].size()}, entries.times_ns[i]});
+      std::memcpy(free, entries[i].data(), entries[i].size());
+      free += entries[i].size();
+    }
     const std::uint64_t before = StampBefore();
-    ApplyGroup(bed, entries, first, last, block.data());
-    total += StampAfter() - before;
+    ApplyGroup(bed, copies);
+    record(StampAfter() - before);
   }
-  return total;
 }
 
 struct Figures {
   Tally tally;
   std::uint64_t digest = 0;
+  std::uint64_t snapshot_hash = 0;
   std::vector<double> millions_per_second;
   Histogram latency_ns;
   std::size_t commands = 0;
 };
 
-Result<Figures> MeasureEngine(const EngineArguments& arguments) {
-  LOCKSTEP_ASSIGN_OR_RETURN(StandardFlow flow, ReadStandardFlow(arguments.flow));
-  const EncodedEntries market =
-      EncodeMarket(1'000, arguments.style.sessions ? kNewestRules : arguments.rules);
-  const EncodedEntries prefill =
-      EncodeFlow(flow, 0, flow.prefill, arguments.batch_bytes, arguments.style);
-  Figures figures;
-  figures.commands = std::min(arguments.commands, flow.records.size() - flow.prefill);
-  const std::size_t end = flow.prefill + figures.commands;
-  const EncodedEntries batched =
-      EncodeFlow(flow, flow.prefill, end, arguments.batch_bytes, arguments.style);
-  const double stamps_per_ns = StampsPerNs();
-  {
-    TestBed bed(market, prefill, true);
-    for (std::size_t i = 0; i < batched.commands.size(); ++i) {
-      bed.Apply(batched, i);
-    }
-    figures.tally = bed.FinishTally();
-    figures.digest = bed.engine().Digest();
-    const Status audit = bed.engine().Audit();
-    if (!audit.ok()) {
-      return std::unexpected(audit);
-    }
+Status VerifyEngine(const EncodedFlow& flow, Figures& figures) {
+  TestBed bed(flow, true);
+  for (std::size_t i = flow.first_measured; i < flow.entries.size(); ++i) {
+    bed.Apply({flow.entries[i], flow.entries.times_ns[i]});
   }
+  SnapshotHasher snapshot;
+  LOCKSTEP_ASSERT(bed.engine().WriteSnapshot(snapshot));
+  figures.tally = bed.FinishTally();
+  figures.digest = bed.engine().Digest();
+  figures.snapshot_hash = snapshot.hash;
+  return bed.engine().Audit();
+}
+
+Result<Figures> MeasureEngine(const EngineArguments& arguments) {
+  FlowStyle style = arguments.style;
+  style.rules = style.sessions || style.futures ? kNewestRules : style.rules;
+  LOCKSTEP_ASSIGN_OR_RETURN(StandardFlow tape, ReadStandardFlow(arguments.flow));
+  Figures figures;
+  figures.commands = std::min(arguments.commands, tape.records.size() - tape.prefill);
+  EncodedFlow flow = EncodeFlow(tape, figures.commands, arguments.batch_bytes, style);
+  if (const Status audit = arguments.verifies ? VerifyEngine(flow, figures) : Status::Ok();
+      !audit.ok()) {
+    return std::unexpected(audit);
+  }
+  const double stamps_per_ns = StampsPerNs();
   for (int run = 0; run < arguments.runs; ++run) {
-    TestBed bed(market, prefill, false);
-    const double ns = static_cast<double>(TimeAll(bed, batched)) / stamps_per_ns;
+    std::uint64_t total = 0;
+    TimeGroups(flow, 32, [&](std::uint64_t stamps) { total += stamps; });
+    const double ns = static_cast<double>(total) / stamps_per_ns;
     figures.millions_per_second.push_back(static_cast<double>(figures.commands) / ns * 1'000);
   }
-  const EncodedEntries single = EncodeFlow(flow, flow.prefill, end, 0, arguments.style);
+  if (arguments.latency_runs > 0) {
+    flow = EncodeFlow(tape, figures.commands, 0, style);
+  }
   const std::uint64_t stamp_cost = StampCost();
   for (int run = 0; run < arguments.latency_runs; ++run) {
-    TestBed bed(market, prefill, false);
-    for (std::size_t i = 0; i < single.commands.size(); ++i) {
-      const std::uint64_t before = StampBefore();
-      bed.Apply(single, i);
-      const std::uint64_t stamps = StampAfter() - before;
+    TimeGroups(flow, 1, [&](std::uint64_t stamps) {
       figures.latency_ns.Record(static_cast<std::int64_t>(
           static_cast<double>(stamps > stamp_cost ? stamps - stamp_cost : 0) / stamps_per_ns));
-    }
+    });
   }
   return figures;
 }
@@ -296,31 +306,27 @@ void Print(const EngineArguments& arguments, const Figures& figures) {
   const Histogram& latency = figures.latency_ns;
   const double median = Median(figures.millions_per_second);
   if (arguments.json) {
-    fmt::print(
-        "{{\"bench\":\"engine\",\"flow\":\"{}\",\"commands\":{},"
-        "\"trades\":{},\"volume\":{},"
-        "\"notional\":{},\"tape_hash\":\"{:016x}\",\"digest\":\"{:016x}"
-        "\",\"rejects\":{},"
-        "\"events\":{},\"events_hash\":\"{:016x}\",\"batch_bytes\":{},"
-        "\"million_commands_per_"
-        "second\":{:.3f},\"runs\":[{:.3f}],"
-        "\"latency_ns\":{{\"p50\":{},\"p90\":{},\"p99\":{},\"p999\":{},"
-        "\"p9999\":{},\"max\":{}}}}}"
-        "\n",
-        arguments.flow, figures.commands, tally.trades, tally.volume, tally.notional,
-        tally.tape_hash, figures.digest, tally.rejects, tally.events, tally.events_hash,
-        arguments.batch_bytes, median, fmt::join(figures.millions_per_second, ","),
-        latency.Percentile(50), latency.Percentile(90), latency.Percentile(99),
-        latency.Percentile(99.9), latency.Percentile(99.99), latency.Max());
+    fmt::print(R"({{"bench":"engine","flow":"{}","commands":{},"trades":{},"volume":{},)"
+               R"("notional":{},"tape_hash":"{:016x}","digest":"{:016x}","rejects":{},)"
+               R"("events":{},"events_hash":"{:016x}","snapshot_hash":"{:016x}","batch_bytes":{},)"
+               R"("million_commands_per_second":{:.3f},"runs":[{:.3f}],"latency_ns":)"
+               R"({{"p50":{},"p90":{},"p99":{},"p999":{},"p9999":{},"max":{}}}}})"
+               "\n",
+               arguments.flow, figures.commands, tally.trades, tally.volume, tally.notional,
+               tally.tape_hash, figures.digest, tally.rejects, tally.events, tally.events_hash,
+               figures.snapshot_hash, arguments.batch_bytes, median,
+               fmt::join(figures.millions_per_second, ","), latency.Percentile(50),
+               latency.Percentile(90), latency.Percentile(99), latency.Percentile(99.9),
+               latency.Percentile(99.99), latency.Max());
     return;
   }
   fmt::print("whole engine, one thread, {} commands of {}\n", figures.commands, arguments.flow);
-  fmt::print("  tape        {} trades, volume {}, hash {:016x}; {} rejects\n", tally.trades,
-             tally.volume, tally.tape_hash, tally.rejects);
-  fmt::print(
-      "  result      {} events, hash of all their bytes {:016x}; digest "
-      "{:016x}\n",
-      tally.events, tally.events_hash, figures.digest);
+  if (arguments.verifies) {
+    fmt::print("  tape        {} trades, volume {}, hash {:016x}; {} rejects\n", tally.trades,
+               tally.volume, tally.tape_hash, tally.rejects);
+    fmt::print("  result      {} events, hash {:016x}; digest {:016x}; snapshot, hash {:016x}\n",
+               tally.events, tally.events_hash, figures.digest, figures.snapshot_hash);
+  }
   fmt::print(
       "  throughput  {:.2f} million commands a second (median of {} "
       "runs, entries of {} bytes)\n",
@@ -343,11 +349,22 @@ void AddEngineBench(CLI::App& bench, int& exit_code) {
   command.add_option("--commands", arguments->commands, "Use only this many commands of the flow");
   command.add_option("--batch-bytes", arguments->batch_bytes, "Size limit of a log entry")
       ->check(CLI::Range(limits::kMinBatchBytes, limits::kMaxBatchBytes));
-  command.add_option("--rules", arguments->rules, "Rules number of the log")
+  FlowStyle& style = arguments->style;
+  command.add_option("--rules", style.rules, "Rules number of the log; by default the newest")
       ->check(CLI::Range(0U, kNewestRules));
-  command.add_flag("--client-ids", arguments->style.client_ids, "Name orders by client order id");
-  command.add_flag("--sessions", arguments->style.sessions,
+  command.add_option("--log-rate", style.commands_per_second, "Commands in a second of the log")
+      ->check(CLI::Range(1, 1'000'000'000));
+  command.add_flag("--client-ids,!--no-client-ids", style.client_ids,
+                   "Name orders by client order id, which is the default");
+  command.add_flag("--long-ids", style.long_ids, "Use client order ids of 32 random characters");
+  command.add_flag("!--no-band", style.band, "Without a price band and a limit of open orders");
+  command.add_flag("!--unnumbered", style.numbered,
+                   "Use random request ids, as REST and WebSocket clients do");
+  command.add_flag("--sessions", style.sessions,
                    "Send through durable sessions, under the newest rules");
+  command.add_flag("--futures", style.futures, "Trade perpetual contracts, under the newest rules");
+  command.add_flag("!--no-verify", arguments->verifies,
+                   "Skip the run that counts trades, computes the hashes and audits the state");
   command.add_flag("--json", arguments->json, "Print one JSON object");
   command.callback([arguments, &exit_code] {
     const Result<Figures> figures = MeasureEngine(*arguments);

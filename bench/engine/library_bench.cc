@@ -1,4 +1,4 @@
-// The standard order flow through Lockstep::engine, on the market of `lockstep bench engine`.
+// A tape with one symbol through Lockstep::engine, like `bench engine --no-client-ids --no-band`.
 //
 //  library_bench FLOW [RUNS]
 #include <algorithm>

@@ -10,8 +10,8 @@
 #include <cstdint>
 #include <memory>
 
+#include "bench/engine/flow_entries.h"
 #include "bench/engine/standalone_engine.h"
-#include "bench/engine/standard_flow.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "protocol/order_attributes.h"
 #include "protocol/rules.h"
@@ -43,9 +43,8 @@ class Market final : public StandaloneEngine {
  public:
   Market() : StandaloneEngine({.max_requests = 1U << 16U, .prefault = true}) {
     const EncodedEntries market = EncodeMarket(kAccounts, kRulesOfTrails);
-    for (std::size_t i = 0; i < market.commands.size(); ++i) {
-      const std::size_t begin = market.offsets[i];
-      Apply({&market.bytes[begin], market.offsets[i + 1] - begin});
+    for (std::size_t i = 0; i < market.size(); ++i) {
+      Apply(market[i]);
     }
   }
 

@@ -16,25 +16,24 @@ bench_fix() {  # lockstep
 }
 
 bench() {
-  local lockstep=$PWD/build/release/lockstep flow=../shared/data/flow tape name
+  local lockstep=$PWD/build/release/lockstep tape name
   setup build
   provide_programs zstd:zstd
   compile release programs library_bench
   mkdir -p build/bench
-  if [ -d "$flow" ]; then
-    for tape in "$flow"/*.bin.zst; do
-      name=$(basename "$tape" .zst)
-      [ -f "build/bench/$name" ] || zstd -q -d "$tape" -o "build/bench/$name"
-      say "engine, $name"
-      taskset -c "$(($(nproc) - 1))" "$lockstep" bench engine --flow "build/bench/$name"  # the last core gets the fewest interrupts
+  local core=$(($(nproc) - 1)) flows arguments  # the last core gets the fewest interrupts
+  flows=$(bench/engine/tapes.py)
+  while read -r name tape arguments; do
+    say "engine, $name"
+    # shellcheck disable=SC2086  # several options
+    taskset -c "$core" "$lockstep" bench engine --flow "$tape" $arguments
+    if [ -z "$arguments" ]; then
       say "engine as a library, $name"
-      taskset -c "$(($(nproc) - 1))" build/release/library_bench "build/bench/$name"
-    done
-    say "engine, alternating with peer engines"
-    bench/peers/compare.py "$lockstep" build/bench/*.bin
-  else
-    say "engine: skipped because ../shared/data/flow (the standard order flow) does not exist"
-  fi
+      taskset -c "$core" build/release/library_bench "$tape"
+    fi
+  done <<<"$flows"
+  say "engine, alternating with peer engines"
+  bench/peers/compare.py "$lockstep"
   for name in journal sbe sdk ws http market-data history auth; do
     say "$name"
     "$lockstep" bench "$name"
