@@ -188,7 +188,8 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
     request.orders[i].quantity = request.orders[0].quantity;
   }
 
-  if (const Reason reason = CheckAccountAndSymbol(false); reason != kPass) {
+  if (const Reason reason = CheckAccountAndSymbol(false);
+      reason != kPass && reason != MARKET_CLOSED) {
     return Reject(reason);
   }
   if (IsCancelledInWait(request.orders.front().side)) {

@@ -283,6 +283,7 @@ Pairs Allowed() {
                                                EXCHANGE_FULL,         UNKNOWN_COMMAND,
                                                TOO_MANY_ORDER_LISTS,  TOO_MANY_TRIGGER_ORDERS,
                                                NOT_IN_THIS_PHASE};
+  add_to(TemplateKey<sbe::PlaceOrderList>(), {FUNDS_MISSING});
   table[TemplateKey<sbe::CancelOrderList>()] = {
       UNKNOWN_ACCOUNT, UNKNOWN_SYMBOL,    MARKET_CLOSED,  INVALID_CLIENT_ORDER_ID,
       UNKNOWN_ORDER,   ORDER_ID_MISMATCH, UNKNOWN_COMMAND};
