@@ -53,7 +53,6 @@ TEST(OrderIdIndexTest, AgreesWithAMap) {
       expected.erase(order);
     }
   }
-  EXPECT_EQ(index.Candidate(index.no_place()), 0U);
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ namespace lockstep {
 // kMaxAmount.
 [[nodiscard]] RejectReason CheckNotional(const Symbol& symbol, std::uint8_t side,
                                          std::int64_t price, std::int64_t quantity);
-// The price band around the last price. Passes before the first trade.
+// The price band around the last price. Passes before the first trade, and on a contract.
 [[nodiscard]] RejectReason CheckBand(const Symbol& symbol, std::uint8_t side, std::int64_t price);
 // The price band around a trigger or a mark price.
 [[nodiscard]] RejectReason CheckBandAround(const Symbol& symbol, std::uint8_t side,

@@ -64,15 +64,18 @@ RejectReason CheckCapacity(const EngineState& state, const OrderParties& parties
        !HasShareOfOrders(state, parties.account, new_orders)) ||
       (parties.pair == 0 && (!HasShareOfPairs(state, parties.account) ||
                              (parties.account == kNoAccount && !MayAddAccount(state, false)))) ||
-      std::max({record.last_order_id, record.last_trade_id, record.last_execution_id,
-                record.sequence}) >= limits::kMaxClientVisibleId - max_orders * 4ULL;
+      std::max(std::max(record.last_order_id, record.last_trade_id),
+               std::max(record.last_execution_id, record.sequence)) >=
+          limits::kMaxClientVisibleId - max_orders * 4ULL;
   return is_full ? RejectReason::EXCHANGE_FULL : RejectReason::NONE;
 }
 
 Int128 RequiredFunds(const EngineState& state, AccountSlot account, const Symbol& symbol,
                      const OrderRequest& request, ProbeDepth depth) {
   if (request.type != kMarket) {
-    return symbol.NewLock128(request.side, request.price_ticks, request.quantity_lots);
+    return symbol.IsWithinBounds(request.price_ticks, request.quantity_lots)
+               ? symbol.NewLock(request.side, request.price_ticks, request.quantity_lots)
+               : symbol.NewLock128(request.side, request.price_ticks, request.quantity_lots);
   }
   if (request.side == kBuy) {
     return request.quote_quantity > 0 ? Int128{request.quote_quantity}

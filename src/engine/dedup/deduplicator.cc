@@ -111,15 +111,14 @@ std::optional<RequestQuota::Holder> Deduplicator::FindRoom(AccountSlot account,
   return charge(used <= shared / 2 || IsWithinShare(held(0), used, shared), own);
 }
 
-std::optional<RequestQuota::Holder> Deduplicator::MakeRoom(std::uint64_t account,
+std::optional<RequestQuota::Holder> Deduplicator::MakeRoom(AccountSlot account,
                                                            std::uint32_t results, Part part) {
-  const AccountSlot slot = state_.accounts.Find(account);
-  if (const auto holder = FindRoom(slot, results, part)) {
+  if (const auto holder = FindRoom(account, results, part)) {
     return holder;
   }
   table_.ForgetExpired(state_.clock.now_ns);
   sequenced_.ForgetIdle(state_.clock.second, SIZE_MAX);
-  return FindRoom(slot, results, part);
+  return FindRoom(account, results, part);
 }
 
 RequestTable::Found Deduplicator::FindInTable(const CommandHeaderView& header,
@@ -128,10 +127,8 @@ RequestTable::Found Deduplicator::FindInTable(const CommandHeaderView& header,
                      state_.clock.now_ns);
 }
 
-// A call would add 2 % to the instructions of a command.
-[[gnu::always_inline]] inline RequestOutcome* Deduplicator::Remember(
-    const CommandHeaderView& header, std::uint32_t hash, std::uint32_t vacancy,
-    RequestQuota::Holder holder) {
+RequestOutcome* Deduplicator::Remember(const CommandHeaderView& header, std::uint32_t hash,
+                                       std::uint32_t vacancy, RequestQuota::Holder holder) {
   RequestResult& result =
       table_.Remember(hash, vacancy, state_.clock.now_ns, state_.clock.log_position, holder);
   result.request_id_high = header.request_id_high;
@@ -152,24 +149,34 @@ Deduplicator::Verdict Deduplicator::AdmitUnderRules0(const CommandContext& comma
                   : Rejected(RejectReason::REQUEST_TABLE_FULL);
 }
 
-Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, const Hashes& hashes,
-                                                SequencedRequests::Place series, Part part) {
+Deduplicator::Verdict Deduplicator::Admit(const CommandContext& command, Route& route, Part part) {
+  const std::uint64_t prefix =
+      RequestPrefix(state_.engine_limits().hash_seed, command.account, command.request_id_high);
+  const std::uint32_t hash = RequestTable::HashOf(prefix, command.request_id_low);
+  if (state_.rules() < kRulesOfSequencedRequests) [[unlikely]] {
+    return AdmitUnderRules0(command, hash);
+  }
+  const std::uint32_t series_hash = SequencedRequests::HashOf(prefix);
+  const SequencedRequests::Place series = sequenced_.Find(ToRequest(command, series_hash));
+  if (series != 0) {
+    route.series = series;
+  }
+  if (RequestOutcome* const next = AdmitNext(command, series)) {
+    return Accepted(next);
+  }
   const bool is_alive = sequenced_.IsAlive(series, state_.clock.second);
   // Before its series began, the client may have sent the same request without the flag.
   if (is_alive && !sequenced_.IsYoung(series)) {
-    return AdmitSequenced(command, hashes.series, part);
+    return AdmitSequenced(command, series_hash, part);
   }
   const bool has_number = is_alive || IsSequenced(command);
-  const std::uint32_t hash =
-      IsSequenced(command)
-          ? RequestTable::HashOf(RequestPrefix(state_.engine_limits().hash_seed, command.account,
-                                               command.request_id_high),
-                                 command.request_id_low)
-          : hashes.request;
   std::optional<RequestQuota::Holder> holder;
   if (!has_number) {
     ForgetExpired(kForgetPerCommand);
-    holder = MakeRoom(command.account, 1, part);
+    const bool knows_sender =
+        route.account_id == command.account && route.parties.account != kNoAccount;
+    holder = MakeRoom(knows_sender ? route.parties.account : state_.accounts.Find(command.account),
+                      1, part);
   }
   const auto [known, vacancy] = FindInTable(command, hash);
   if (known != nullptr) {
@@ -179,7 +186,7 @@ Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, c
     return Repeated(state_, command, known->outcome);
   }
   if (has_number) {
-    return AdmitSequenced(command, hashes.series, part);
+    return AdmitSequenced(command, series_hash, part);
   }
   return holder ? Accepted(Remember(command, hash, vacancy, *holder))
                 : Rejected(RejectReason::REQUEST_TABLE_FULL);
@@ -197,7 +204,8 @@ SequencedRequests::Decision Deduplicator::AdmitToSeries(const SequencedRequests:
   if (decision.verdict != SequencedRequests::Verdict::kFull) {
     return decision;
   }
-  const auto holder = MakeRoom(request.account, SequencedRequests::kBlock, part);
+  const auto holder =
+      MakeRoom(state_.accounts.Find(request.account), SequencedRequests::kBlock, part);
   return holder ? sequenced_.Admit(request, {.holder = *holder, .size = SIZE_MAX}, is_young)
                 : decision;
 }
@@ -248,7 +256,7 @@ RejectReason Deduplicator::Import(const CommandHeaderView& request, const Reques
     is_new = decision.verdict == SequencedRequests::Verdict::kNew;
     stored = decision.outcome;
   } else {
-    const auto holder = MakeRoom(request.account, 1, Part::kImported);
+    const auto holder = MakeRoom(state_.accounts.Find(request.account), 1, Part::kImported);
     if (!holder) {
       return RejectReason::REQUEST_TABLE_FULL;
     }

@@ -15,7 +15,7 @@ bool IsExpired(const RequestResult& result, std::int64_t now_ns) {
 std::size_t RequestTable::ArenaBytes(std::size_t max_requests) {
   const std::size_t blocks = BlocksFor(max_requests);
   return Arena::BytesFor<RequestResult>(blocks * kBlock) + Arena::BytesFor<std::uint32_t>(blocks) +
-         Arena::BytesFor<Positions>(blocks) + HashIndex::ArenaBytes(max_requests);
+         Arena::BytesFor<Positions>(blocks) + ScatteredIndex<>::ArenaBytes(max_requests);
 }
 
 RequestTable::RequestTable(Arena& arena, std::size_t max_requests, std::uint64_t hash_seed,
@@ -42,7 +42,7 @@ void RequestTable::Reset() {
 RequestTable::Found RequestTable::FindAmongOthers(std::uint32_t hash, std::uint64_t account,
                                                   std::uint64_t high, std::uint64_t low,
                                                   std::int64_t now_ns) const {
-  const HashIndex::Found found = index_.FindOrVacancy(hash, [&](std::uint32_t at) {
+  const ScatteredIndex<>::Found found = index_.FindOrVacancy(hash, [&](std::uint32_t at) {
     const RequestResult& result = results_[at - 1];
     return result.account == account && result.request_id_low == low &&
            result.request_id_high == high && !IsExpired(result, now_ns);
@@ -90,6 +90,9 @@ void RequestTable::ForgetOldest() {
   const std::size_t slot = begin_;
   begin_ = NextSlot(slot);
   --size_;
+  // The index entry of an old result has long left the cache.
+  index_.Prefetch(
+      results_[slot % kBlock < kBlock - kForgetAhead ? slot + kForgetAhead : slot].hash);
   quota_.Return(results_[slot].holder, 1);
   index_.Erase(results_[slot].hash, static_cast<std::uint32_t>(slot) + 1);
   if ((slot + 1) % kBlock == 0) {

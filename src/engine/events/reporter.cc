@@ -10,7 +10,8 @@ void Reporter::ReportOrder(Symbol& symbol, const Order& order, const OrderReport
   EngineState& state = state_;
   const AccountSlot account = order.account;
   if (state.accounts[account].may_be_copied) [[unlikely]] {
-    SessionReporter(state, events_).CopyToFirm(symbol, order, report);
+    // The copy lets the original stay in registers.
+    SessionReporter(state, events_).CopyToFirm(symbol, order, OrderReport(report));
   }
   const Balance* const balances = state.ledger.OfAccount(account);
   events_.WriteExecution(symbol, order,

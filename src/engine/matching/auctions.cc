@@ -310,7 +310,7 @@ void Auctions::TradePair(Symbol& symbol, OrderSlot taker_slot, OrderSlot maker,
   if (order.leaves_lots == 0) {
     matcher_.EndTaker(taker, DoneStatus(order));
   } else {
-    orders.Rest(symbol, taker_slot, true);
+    orders.Rest(symbol, taker_slot);
     reporter_.ReportBook(symbol, sbe::BookAction::ADD, order, 0, 0);
   }
 }

@@ -61,7 +61,8 @@ std::uint32_t ContingentOrders::Create(OrderParties& parties, const OrderListReq
   list.funds_legs = request.funds_legs;
   list.client_id.Set(request.client_id);
   for (std::size_t index = 0; index < request.count; ++index) {
-    list.orders[index] = state_.CreateOrder(parties, request.orders[index]);
+    list.orders[index] =
+        state_.CreateOrder(state_.symbols[parties.symbol], parties, request.orders[index]);
     list.order_ids[index].Set(request.orders[index].client_id);
   }
   list.account_symbol = parties.pair;

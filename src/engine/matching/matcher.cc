@@ -78,31 +78,33 @@ Matcher::Matcher(EngineState& state, CurrentCommand& current, EventWriter& event
 
 // ---- new orders ----
 
-void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
+void Matcher::Place(Symbol& symbol, OrderParties& parties, const OrderRequest& request) {
   EngineState& state = state_;
   const AccountSlot account = parties.account;
-  Symbol& symbol = state.symbols[parties.symbol];
-  const OrderSlot slot = state.CreateOrder(parties, request);
-  Order& order = state.orders.MutableTaker(slot);
-  if (request.attributes.strategy.IsSet()) [[unlikely]] {
-    Label(state, symbol, slot, request.attributes.strategy);
-  }
-
+  // Most orders do not cross.
+  const bool rests = request.MayRest() &&
+                     (!symbol.Crosses(request.side, request.price_ticks) || symbol.IsInAuction());
   const EndReason killed =
       request.time_in_force == kFillOrKill
           ? KillReason(ProbeBook(state, account, symbol, request), request.quantity_lots)
           : EndReason::NONE;
   if (request.type != kMarket) {
-    state.ResizeLock(symbol, slot, 0, order.leaves_lots);
+    state.ledger.Lock(account, symbol.LockedAsset(request.side),
+                      symbol.NewLock(request.side, request.price_ticks, request.quantity_lots));
+  }
+  const OrderSlot slot = state.CreateOrder(symbol, parties, request);
+  Order& order = state.orders.MutableTaker(slot);
+  if (request.attributes.strategy.IsSet()) [[unlikely]] {
+    Label(state, symbol, slot, request.attributes.strategy);
   }
   reporter_.ReportOrder(symbol, order,
                         {.type = ExecType::NEW,
                          .status = OrderStatus::NEW,
-                         .quote_quantity = request.quote_quantity});
-  // Most orders do not cross.
-  if (request.MayRest() &&
-      (!symbol.Crosses(request.side, request.price_ticks) || symbol.IsInAuction())) {
-    Rest(symbol, slot, false);
+                         .quote_quantity = request.quote_quantity,
+                         .own_client_id = request.client_id});
+  if (rests) [[likely]] {
+    state.orders.AttachPlain(slot, request.client_id);
+    Rest(symbol, slot);
     return;
   }
   Taker taker{.slot = slot,
@@ -122,7 +124,7 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
 
 void Matcher::PlaceExtended(OrderParties& parties, const OrderRequest& request) {
   Symbol& symbol = state_.symbols[parties.symbol];
-  const OrderSlot slot = state_.CreateOrder(parties, request);
+  const OrderSlot slot = state_.CreateOrder(symbol, parties, request);
   const Order& order = state_.orders[slot];
   state_.ResizeLock(symbol, slot, 0, order.leaves_lots);
   state_.orders.Accept(slot, request.attributes,
@@ -157,7 +159,7 @@ Taker Matcher::Submit(Symbol& symbol, OrderSlot slot) {
     ExpireTaker(taker, EndReason::REJECTED);
   } else if (order.time_in_force == kGoodTillCancel &&
              (!symbol.Crosses(order.side, order.price_ticks) || symbol.IsInAuction())) {
-    Rest(symbol, slot, true);
+    Rest(symbol, slot);
   } else if (killed != EndReason::NONE) {
     ExpireTaker(taker, killed);
   } else {
@@ -315,14 +317,17 @@ void Matcher::FinishTaker(const Taker& taker) {
                        : found_nothing             ? EndReason::NO_LIQUIDITY
                                                    : EndReason::IMMEDIATE_REMAINDER);
   } else {
-    Rest(*taker.symbol, taker.slot, taker.is_attached);
+    if (!taker.is_attached) {
+      state_.orders.AttachPlain(taker.slot, order.ClientId());
+    }
+    Rest(*taker.symbol, taker.slot);
   }
 }
 
-void Matcher::Rest(Symbol& symbol, OrderSlot slot, bool is_attached) {
+void Matcher::Rest(Symbol& symbol, OrderSlot slot) {
   const Order& order = state_.orders[slot];
-  state_.orders.Rest(symbol, slot, is_attached);
-  if (is_attached && symbol.is_contract) [[unlikely]] {
+  state_.orders.Rest(symbol, slot);
+  if (symbol.is_contract) [[unlikely]] {
     perpetuals_->AddRestingLots(slot, order.leaves_lots);
   }
   current_.outcome.RecordOrder(order, OpenStatus(order));

@@ -44,7 +44,7 @@ class Matcher {
   // ---- new orders (matcher.cc); these set the current command's outcome ----
 
   // Locks the funds of a plain spot order, reports NEW, matches the order, and rests or ends it.
-  void Place(OrderParties& parties, const OrderRequest& request);
+  void Place(Symbol& symbol, OrderParties& parties, const OrderRequest& request);
   // Like Place, for a spot order with attributes. A stop waits for its trigger.
   void PlaceExtended(OrderParties& parties, const OrderRequest& request);
   // Reports NEW for an extended order that is outside the book and holds its lock, and lets it
@@ -88,13 +88,13 @@ class Matcher {
   [[gnu::noinline, gnu::flatten]] void Match(Taker& taker);
   // After the loop: ends the taker, rests it, or expires its remainder.
   void FinishTaker(const Taker& taker);
-  void Rest(Symbol& symbol, OrderSlot slot, bool is_attached);
+  void Rest(Symbol& symbol, OrderSlot slot);  // requires an attached taker
   void ExpireTaker(const Taker& taker, EndReason reason);
   void UnlockTaker(const Taker& taker, std::int64_t old_lots, std::int64_t new_lots);
   // Erases an attached taker that has ended. This may end or release the rest of its list.
   void Forget(OrderSlot slot);
   [[gnu::noinline, gnu::flatten]] void ForgetExtended(OrderSlot slot);
-  [[gnu::noinline]] void CancelExtended(OrderSlot slot, const OrderReport& report);
+  [[gnu::noinline, gnu::flatten]] void CancelExtended(OrderSlot slot, const OrderReport& report);
   [[gnu::cold, gnu::noinline]] void ExpireBankruptMaker(OrderSlot slot);
   [[gnu::cold, gnu::noinline]] void Replenish(Symbol& symbol, OrderSlot slot);
 

@@ -77,7 +77,7 @@ class MatcherTest : public ::testing::Test {
     if (reason == RejectReason::NONE) {
       sink_.events.clear();
       events_.BeginCommand(0, current_.context);
-      matcher_.Place(parties, request);
+      matcher_.Place(state_.symbols[parties.symbol], parties, request);
       events_.EndCommand();
     }
     return reason;

@@ -52,18 +52,18 @@ void RenewLock(EngineState& state, const Symbol& symbol, OrderSlot slot,
 void Matcher::Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
   EngineState& state = state_;
   const Order& order = state.orders[slot];
+  RenewLock(state, symbol, slot, replacement);
   const std::int64_t old_price = order.price_ticks;
   const std::int64_t old_leaves = order.leaves_lots;
   state.orders.CountBuyLots(slot, replacement.quantity_lots - replacement.old_quantity_lots);
   state.orders.Requeue(symbol, slot, replacement.price_ticks, replacement.leaves_lots,
                        replacement.quantity_lots);
-  RenewLock(state, symbol, slot, replacement);
 
   const OrderStatus status = OpenStatus(order);
+  current_.outcome.RecordOrder(order, status);
   ReportChange(state, reporter_, symbol, slot, {.type = ExecType::REPLACED, .status = status},
                replacement.client_id);
   reporter_.ReportBook(symbol, sbe::BookAction::MOVE, order, old_price, old_leaves);
-  current_.outcome.RecordOrder(order, status);
 }
 
 Taker Matcher::Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
@@ -81,7 +81,7 @@ Taker Matcher::Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& repla
   reporter_.ReportRemoval(symbol, order, old_price, old_leaves);
   Taker taker = Taker::Attached(state.orders, symbol, slot);
   if (symbol.IsInAuction()) {
-    Rest(symbol, slot, true);
+    Rest(symbol, slot);
   } else {
     Match(taker);
   }

@@ -2,6 +2,7 @@
 // so all replicas agree.
 #pragma once
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -11,12 +12,23 @@
 
 namespace lockstep {
 
-// The 128-bit product of two 64-bit numbers, folded to 64 bits. A constant changes each input
-// first, so that an input of zero does not erase the other one.
-constexpr std::uint64_t Mix(std::uint64_t a, std::uint64_t b) {
-  const UInt128 product =
-      static_cast<UInt128>(a ^ 0x9e37'79b9'7f4a'7c15ULL) * (b ^ 0xd6e8'feb8'6659'fd93ULL);
+// The 128-bit product of two 64-bit numbers, folded to 64 bits.
+constexpr std::uint64_t FoldedProduct(std::uint64_t a, std::uint64_t b) {
+#ifdef __x86_64__
+  if !consteval {
+    // GCC often passes a 128-bit number through the stack.
+    std::uint64_t high = 0;
+    asm("mulq %2" : "+a"(a), "=d"(high) : "r"(b) : "cc");
+    return a ^ high;
+  }
+#endif
+  const UInt128 product = static_cast<UInt128>(a) * b;
   return static_cast<std::uint64_t>(product) ^ static_cast<std::uint64_t>(product >> 64);
+}
+
+// A constant changes each input first, so that an input of zero does not erase the other one.
+constexpr std::uint64_t Mix(std::uint64_t a, std::uint64_t b) {
+  return FoldedProduct(a ^ 0x9e37'79b9'7f4a'7c15ULL, b ^ 0xd6e8'feb8'6659'fd93ULL);
 }
 
 constexpr std::uint64_t Mix(std::uint64_t a, std::uint64_t b, std::uint64_t c) {
@@ -53,22 +65,33 @@ constexpr std::uint64_t RequestPrefix(std::uint64_t seed, std::uint64_t account,
   return Mix(seed ^ account, request_id_high);
 }
 
-// Not for the digest. The last word overlaps the one before it, which saves a copy of variable length.
+// Not for the digest. Takes 16 characters at a time; the last ones overlap those before them, which
+// saves a copy of variable length. `seed` must look random, like a result of Mix. It is part of both
+// factors, so a client cannot choose a text that makes one of them 0.
 inline std::uint32_t HashOfText(std::uint64_t seed, std::string_view text) {
-  std::uint64_t hash = seed;
-  std::uint64_t word = 0;
-  if (text.size() < 8) {
-    for (const char c : text) {
-      word = word << 8U | static_cast<unsigned char>(c);
+  const auto word_at = [&](std::size_t at) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, text.data() + at, sizeof(word));
+    return word;
+  };
+  const std::size_t size = text.size();
+  std::uint64_t hash = std::rotl(seed, 32) + size;
+  std::uint64_t last = 0;
+  if (size > 16) {
+    for (std::size_t at = 0; at + 16 < size; at += 16) {
+      hash = FoldedProduct(hash ^ word_at(at), seed ^ word_at(at + 8));
     }
+    hash ^= word_at(size - 16);
+    last = word_at(size - 8);
+  } else if (size >= 8) [[likely]] {
+    hash ^= word_at(0);
+    last = word_at(size - 8);
   } else {
-    for (std::size_t at = 0; at + 8 < text.size(); at += 8) {
-      std::memcpy(&word, text.data() + at, 8);
-      hash = Mix(hash, word);
+    for (const char c : text) {
+      last = last << 8U | static_cast<unsigned char>(c);
     }
-    std::memcpy(&word, text.data() + text.size() - 8, 8);
   }
-  return static_cast<std::uint32_t>(Mix(hash, word, text.size()));
+  return static_cast<std::uint32_t>(FoldedProduct(hash, seed ^ last));
 }
 
 }  // namespace lockstep

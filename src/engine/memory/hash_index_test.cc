@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <random>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -17,6 +18,7 @@ namespace {
 constexpr std::size_t kMaxSlots = 300'000;
 
 // Stores the key of each slot next to the index under test. Slot 0 is never used.
+template <class Index>
 class HashIndexTest : public testing::Test {
  protected:
   std::uint32_t Find(std::uint64_t key) const {
@@ -31,26 +33,32 @@ class HashIndexTest : public testing::Test {
     keys_[slot] = 0;
   }
   // Few hashes for many keys, so that chains are long and cross blocks.
-  static std::uint32_t HashOf(std::uint64_t key) { return DenseHash(0, key / 3); }
+  static std::uint32_t HashOf(std::uint64_t key) {
+    return std::is_same_v<Index, HashIndex> ? DenseHash(0, key / 3)
+                                            : static_cast<std::uint32_t>(Mix(0, key / 3, 0));
+  }
 
-  Arena arena_{HashIndex::ArenaBytes(kMaxSlots), false};
-  HashIndex index_{arena_, kMaxSlots};
+  Arena arena_{Index::ArenaBytes(kMaxSlots), false};
+  Index index_{arena_, kMaxSlots};
   std::vector<std::uint64_t> keys_ = std::vector<std::uint64_t>(kMaxSlots + 1);
 };
 
-TEST_F(HashIndexTest, FindsAllKeysDuringAndAfterGrowth) {
+using Indexes = testing::Types<HashIndex, ScatteredIndex<>, ScatteredIndex<4>>;
+TYPED_TEST_SUITE(HashIndexTest, Indexes);
+
+TYPED_TEST(HashIndexTest, FindsAllKeysDuringAndAfterGrowth) {
   for (std::uint32_t slot = 1; slot <= kMaxSlots; ++slot) {
-    Insert(1000 + slot, slot);
-    ASSERT_EQ(Find(1000 + slot), slot);
-    ASSERT_EQ(Find(1001 + slot), 0U);
-    ASSERT_EQ(Find(1000 + slot / 2 + 1), slot / 2 + 1) << "of " << slot;
+    this->Insert(1000 + slot, slot);
+    ASSERT_EQ(this->Find(1000 + slot), slot);
+    ASSERT_EQ(this->Find(1001 + slot), 0U);
+    ASSERT_EQ(this->Find(1000 + slot / 2 + 1), slot / 2 + 1) << "of " << slot;
   }
   for (std::uint32_t slot = 1; slot <= kMaxSlots; ++slot) {
-    ASSERT_EQ(Find(1000 + slot), slot);
+    ASSERT_EQ(this->Find(1000 + slot), slot);
   }
 }
 
-TEST_F(HashIndexTest, ErasesKeysAtAnyPointOfGrowth) {
+TYPED_TEST(HashIndexTest, ErasesKeysAtAnyPointOfGrowth) {
   std::mt19937_64 random(7);
   std::vector<std::uint32_t> free;
   for (std::uint32_t slot = kMaxSlots; slot != 0; --slot) {
@@ -63,26 +71,26 @@ TEST_F(HashIndexTest, ErasesKeysAtAnyPointOfGrowth) {
     if (!free.empty() && (held.empty() || random() % 5 < 3)) {
       held.push_back(free.back());
       free.pop_back();
-      Insert(next_key++, held.back());
+      this->Insert(next_key++, held.back());
     } else {
       std::swap(held[random() % held.size()], held.back());
-      const std::uint64_t key = keys_[held.back()];
-      Erase(held.back());
-      ASSERT_EQ(Find(key), 0U);
+      const std::uint64_t key = this->keys_[held.back()];
+      this->Erase(held.back());
+      ASSERT_EQ(this->Find(key), 0U);
       free.push_back(held.back());
       held.pop_back();
     }
     if (!held.empty()) {
       const std::uint32_t any = held[random() % held.size()];
-      ASSERT_EQ(Find(keys_[any]), any) << "step " << step;
+      ASSERT_EQ(this->Find(this->keys_[any]), any) << "step " << step;
     }
   }
   for (const std::uint32_t slot : held) {
-    ASSERT_EQ(Find(keys_[slot]), slot);
+    ASSERT_EQ(this->Find(this->keys_[slot]), slot);
   }
 }
 
-// A million requests of one session fill half of their table. If its blocks were not spread, each
+// A million consecutive ids fill half of their table. If its blocks were not spread, each
 // search would pass thousands of entries.
 TEST(DenseHash, SpreadsTheBlocksOfEverySpace) {
   constexpr std::uint32_t kPlaces = 1U << 15U;
@@ -100,15 +108,15 @@ TEST(DenseHash, SpreadsTheBlocksOfEverySpace) {
   }
 }
 
-TEST_F(HashIndexTest, IsEmptyAfterReset) {
+TYPED_TEST(HashIndexTest, IsEmptyAfterReset) {
   for (std::uint32_t slot = 1; slot <= 5'000; ++slot) {
-    Insert(slot, slot);
+    this->Insert(slot, slot);
   }
-  arena_.Clear();
-  index_.Reset();
-  EXPECT_EQ(Find(1), 0U);
-  Insert(1, 1);
-  EXPECT_EQ(Find(1), 1U);
+  this->arena_.Clear();
+  this->index_.Reset();
+  EXPECT_EQ(this->Find(1), 0U);
+  this->Insert(1, 1);
+  EXPECT_EQ(this->Find(1), 1U);
 }
 
 }  // namespace

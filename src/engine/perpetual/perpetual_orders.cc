@@ -72,7 +72,7 @@ void PerpetualOrders::PlaceStop(OrderParties& parties, OrderRequest& request) {
 
 OrderSlot PerpetualOrders::Create(OrderParties& parties, const OrderRequest& request,
                                   std::uint64_t other_id) {
-  const OrderSlot slot = engine_.CreateOrder(parties, request);
+  const OrderSlot slot = engine_.CreateOrder(engine_.symbols[parties.symbol], parties, request);
   state_.AddOrder(slot, {.profit = 0,
                          .funding = 0,
                          .other_id = other_id,

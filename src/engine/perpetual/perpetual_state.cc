@@ -50,8 +50,6 @@ void PerpetualState::MakeContract(SymbolSlot slot) {
   Symbol& symbol = engine_.symbols[slot];
   asset_ = symbol.record.quote_asset;
   symbol.is_contract = true;
-  symbol.lock_base_units = 0;
-  symbol.lock_quote_units = 0;
   symbol.bought_asset = symbol.record.quote_asset;
   symbol.SetBounds();
 }

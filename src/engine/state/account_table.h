@@ -51,8 +51,7 @@ class AccountTable {
                        .sequence_key = Mix(slot, 0x70726976) | 1,
                        .status = status,
                        .may_be_copied = false,
-                       .reserved = {},
-                       .recent_pair = 0};
+                       .reserved = {}};
     by_id_.Insert(DenseHash(0, id), slot);
     digest_ += DigestOf(slot);
     return slot;
@@ -74,8 +73,7 @@ class AccountTable {
     digest_ += account.sequence_key;
     return ++account.private_sequence;
   }
-  // These set look-up caches, which are not replicated state.
-  void SetRecentPair(AccountSlot slot, std::uint32_t pair) { accounts_[slot].recent_pair = pair; }
+  // Sets a look-up cache, which is not replicated state.
   void SetMayBeCopied(AccountSlot slot, bool value) { accounts_[slot].may_be_copied = value; }
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }

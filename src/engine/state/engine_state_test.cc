@@ -33,16 +33,18 @@ class EngineStateTest : public ::testing::Test {
 
   Symbol& symbol() { return state_.symbols[parties_.symbol]; }
   OrderSlot RestBid(std::int64_t price_ticks, std::int64_t lots) {
-    const OrderSlot slot = state_.CreateOrder(parties_, {.price_ticks = price_ticks,
-                                                         .quantity_lots = lots,
-                                                         .quote_quantity = 0,
-                                                         .side = kBuy,
-                                                         .type = kLimit,
-                                                         .time_in_force = kGoodTillCancel,
-                                                         .self_trade_prevention = 0,
-                                                         .client_id = "bid"});
+    const OrderSlot slot = state_.CreateOrder(symbol(), parties_,
+                                              {.price_ticks = price_ticks,
+                                               .quantity_lots = lots,
+                                               .quote_quantity = 0,
+                                               .side = kBuy,
+                                               .type = kLimit,
+                                               .time_in_force = kGoodTillCancel,
+                                               .self_trade_prevention = 0,
+                                               .client_id = "bid"});
     state_.ResizeLock(symbol(), slot, 0, lots);
-    state_.orders.Rest(symbol(), slot, false);
+    state_.orders.AttachPlain(slot, state_.orders[slot].ClientId());
+    state_.orders.Rest(symbol(), slot);
     return slot;
   }
 
@@ -69,6 +71,21 @@ TEST_F(EngineStateTest, RunningDigestEqualsRecomputedDigestThroughAnOrdersLife) 
   state_.orders.Erase(slot);
   EXPECT_EQ(state_.orders.digest(), 0U);
   EXPECT_EQ(state_.FindStaleDigest(), "");
+}
+
+TEST_F(EngineStateTest, FindsThePartiesOfAccountsThatShareARoute) {
+  constexpr std::uint64_t kNeighbour = 42 + (1ULL << 32U);
+  ASSERT_EQ(&state_.routes.PlaceOf(42, 7), &state_.routes.PlaceOf(kNeighbour, 7));
+  EXPECT_EQ(state_.routes.Find(42, 7).pair, 0U);
+  RestBid(100, 5);
+  EXPECT_EQ(state_.routes.Find(42, 7).pair, parties_.pair);
+  EXPECT_EQ(state_.routes.Find(kNeighbour, 7).account, kNoAccount);
+
+  const AccountSlot neighbour = state_.accounts.Add(kNeighbour, sbe::AccountStatus::ACTIVE);
+  EXPECT_EQ(state_.routes.Find(kNeighbour, 7).account, neighbour);
+  EXPECT_EQ(state_.routes.Find(kNeighbour, 7).pair, 0U);
+  EXPECT_EQ(state_.routes.Find(42, 7).account, parties_.account);
+  EXPECT_EQ(state_.routes.Find(42, 7 + (1U << 20U)).symbol, kNoSymbol);
 }
 
 TEST_F(EngineStateTest, DetectsAChangeThatBypassesItsTable) {

@@ -20,7 +20,7 @@ std::uint32_t ListTable::HashOf(std::uint32_t pair, std::uint64_t id) const {
 }
 
 std::uint32_t ListTable::HashOf(std::uint32_t pair, std::string_view client_id) const {
-  return HashOfText(~seed_ ^ pair, client_id);
+  return HashOfText(Mix(~seed_, pair), client_id);
 }
 
 std::uint32_t ListTable::Find(std::uint32_t pair, std::uint64_t id) const {
