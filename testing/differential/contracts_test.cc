@@ -1,6 +1,6 @@
 // Compares the engine with its model on perpetual contracts. After each entry, both also audit
-// themselves: the conservation invariant holds, and every unhealthy margin group is in liquidation
-// or due for a margin check.
+// themselves: the conservation invariant holds, every unhealthy margin group is in liquidation or
+// due for a margin check, and the engine's MarginCache, which the model lacks, is not stale.
 #include <gtest/gtest.h>
 
 #include <algorithm>

@@ -29,8 +29,10 @@ class PerpetualChecks {
   // The fields, the filters and the price band of an order without a trigger.
   [[nodiscard]] RejectReason CheckForm(const OrderParties& parties,
                                        const OrderRequest& request) const;
+  // `cached`: as in FuturesOrder.
   [[nodiscard]] RejectReason CheckMargin(AccountSlot account, SymbolSlot slot,
-                                         const OrderRequest& request) const;
+                                         const OrderRequest& request,
+                                         CachedMargin* cached = nullptr) const;
   // Whether the order that a triggered stop places may go on to the margin check.
   [[nodiscard]] bool AdmitsTriggered(const OrderParties& parties,
                                      const OrderRequest& request) const;
@@ -58,10 +60,11 @@ class PerpetualChecks {
   // Checks f to l for an order that adds these lots at this notional.
   [[nodiscard]] RejectReason CheckAmounts(AccountSlot account, SymbolSlot symbol,
                                           const OrderRequest& request, const Executable& all,
-                                          std::int64_t slippage = 0) const;
+                                          CachedMargin* cached, std::int64_t slippage = 0) const;
   // Whether an order that trades immediately passes them at any price within its limit.
   [[nodiscard]] bool PassesAtWorst(AccountSlot account, SymbolSlot symbol,
-                                   const OrderRequest& request, std::int64_t limit_ticks) const;
+                                   const OrderRequest& request, std::int64_t limit_ticks,
+                                   CachedMargin* cached) const;
 
   const EngineState& engine_;
   const PerpetualState& state_;

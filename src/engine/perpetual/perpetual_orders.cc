@@ -6,6 +6,7 @@
 
 #include "engine/checks/book_probe.h"
 #include "engine/checks/order_checks.h"
+#include "engine/perpetual/risk/margin.h"
 #include "engine/state/guard_table.h"
 
 namespace lockstep {
@@ -192,7 +193,8 @@ RejectReason PerpetualOrders::BeginReplacement(OrderSlot slot, std::int64_t pric
     return RejectReason::NOTHING_TO_REDUCE;
   }
   state_.AddRestingLots(slot, -order.leaves_lots);
-  reason = checks_.CheckMargin(order.account, order.symbol, request);
+  reason = checks_.CheckMargin(order.account, order.symbol, request,
+                               &CachedMarginOf(state_.risk, order.account));
   if (reason != RejectReason::NONE) {
     state_.AddRestingLots(slot, order.leaves_lots);
   }

@@ -1,9 +1,11 @@
 #include "engine/snapshot/auditor.h"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "engine/perpetual/risk/margin.h"
 #include "engine/state/order_locks.h"
 #include "engine/state/order_visits.h"
 
@@ -199,6 +201,20 @@ Status Auditor::AuditPerpetuals() const {
   for (const SymbolSlot symbol : state_.symbols.slots()) {
     if (state_.symbols[symbol].is_contract) {
       LOCKSTEP_RETURN_IF_ERROR(AuditContract(symbol));
+    }
+  }
+  return AuditMarginCache();
+}
+
+Status Auditor::AuditMarginCache() const {
+  const FuturesState& risk = perpetuals_.state().risk;
+  for (const AccountSlot account : state_.accounts.slots()) {
+    const CachedMargin* const cached = risk.margin_cache.Find(account);
+    if (cached != nullptr &&
+        (cached->allowance != OrderAllowance(risk, account) ||
+         cached->available > std::max<std::int64_t>(0, Available(risk, account)))) {
+      return BrokenPerpetuals("the cached margin of account " +
+                              std::to_string(state_.accounts[account].id) + " is stale");
     }
   }
   return Status::Ok();

@@ -35,6 +35,7 @@ class Auditor {
   [[nodiscard]] Status AuditDigests() const;
   [[nodiscard]] Status AuditPerpetuals() const;
   [[nodiscard]] Status AuditContract(SymbolSlot symbol) const;
+  [[nodiscard]] Status AuditMarginCache() const;
 
   const EngineState& state_;
   const Deduplicator& dedup_;

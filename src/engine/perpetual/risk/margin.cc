@@ -220,6 +220,12 @@ std::int64_t Available(const FuturesState& state, std::uint32_t account) {
   return ToAmount(margin.wallet + margin.profit - margin.initial);
 }
 
+CachedMargin& CachedMarginOf(const FuturesState& state, std::uint32_t account) {
+  CachedMargin* const known = state.margin_cache.Find(account);
+  return known != nullptr ? *known
+                          : state.margin_cache.Add(account, OrderAllowance(state, account));
+}
+
 std::int64_t Withdrawable(const FuturesState& state, std::uint32_t account) {
   const CrossMargin margin = CrossMarginOf(state, account);
   const Int128 unused = margin.wallet + std::min<Int128>(0, margin.profit) - margin.initial;

@@ -39,8 +39,9 @@ struct FuturesOrder {
   std::int64_t lots;
   // At the order's price. Lots that trade immediately count at their fill prices.
   std::int64_t notional;
-  std::int64_t slippage = 0;   // extra loss against the mark that must be covered
-  bool ignores_stale = false;  // the contract is frozen only because of an auction
+  std::int64_t slippage = 0;       // extra loss against the mark that must be covered
+  bool ignores_stale = false;      // the contract is frozen only because of an auction
+  CachedMargin* cached = nullptr;  // the account's; null unless a customer's command is checked
 };
 
 struct FuturesVerdict {
