@@ -331,6 +331,23 @@ class Objects(Gate):
             self.write("allowed.txt", "part.cc.o memcpy\npart.cc.o memmove\n")
             self.fires("unused allowlist entry", check, self.library(copy), allowed)
 
+    def test_instructions(self):
+        # Stands in for valgrind, and reports the total that the "program" holds.
+        self.write("bin/valgrind", '#!/bin/sh\necho "totals: $(cat "$5")" >"${4#*=}"\n')
+        os.chmod(os.path.join(self.root, "bin/valgrind"), 0o755)
+        path = {**os.environ, "PATH": f"{self.root}/bin:{os.environ['PATH']}"}
+        for name in ("instructions.py", "tapes.py"):
+            shutil.copy(os.path.join(ROOT, "bench/engine", name), self.write(f"bench/engine/{name}", ""))
+        self.write("bench/engine/instructions.json", '{"futures": 1000}')
+        self.write("build/tapes/makers-200000.bin", "")
+
+        def check(instructions):
+            return os.path.join(self.root, "bench/engine/instructions.py"), self.write("total", str(instructions * 200_000)), "futures"
+
+        self.passes(*check(1050), env=path)
+        self.fires("over 5% more than the recorded 1000", *check(1051), env=path)
+        self.fires("record that with --write", *check(949), env=path)
+
     def test_gates_that_look_at_nothing_fail(self):
         for check in ("dependencies.py", "folders.py", "one_definition.py", "plain_english.py", "purity_source.py"):
             with self.subTest(check=check):

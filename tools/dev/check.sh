@@ -50,6 +50,16 @@ check_objects() {
   stage purity-objects tools/checks/purity_objects.py build/release/liblockstep_engine_files.a
 }
 
+check_instructions() {
+  compile release programs
+  if [ "$(uname -m)" = x86_64 ] && grep -qx 'LOCKSTEP_X86_LEVEL:STRING=3' build/release/CMakeCache.txt && ! uses_conda &&
+    grep -q 'CMAKE_CXX_COMPILER_VERSION "12\.2' build/release/CMakeFiles/*/CMakeCXXCompiler.cmake; then
+    stage instructions bench/engine/instructions.py build/release/lockstep-tools
+  else
+    skip_stage instructions "the recorded counts are for Debian 12's GCC and x86-64-v3"
+  fi
+}
+
 check_released() {
   local released component sdk=$PWD/build/release/installed-sdk
   released=$(shared_directory)/released
@@ -75,4 +85,4 @@ setup check
 # The other checks use one core at most.
 [ $# -gt 0 ] || start_early_lint
 say "checking"
-run_chosen check "format shell web python structure site archive planted objects released tidy" "$@"
+run_chosen check "format shell web python structure site archive planted objects instructions released tidy" "$@"

@@ -18,7 +18,7 @@ CLIENT_NEEDS=(python3-venv:venv make:make)
 TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd
   wireguard-tools:wg wireguard-go:wireguard-go tcpdump:tcpdump promtool:promtool e2fsprogs:mke2fs)
 CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
-  llvm-19-dev:/usr/lib/llvm-19/include/llvm/ADT)
+  llvm-19-dev:/usr/lib/llvm-19/include/llvm/ADT valgrind:valgrind)
 CHECK_PROGRAMS=(shellcheck:shellcheck promtool:promtool zstd:zstd)
 SANITIZE_NEEDS=(clang-19:clang++-19 libclang-rt-19-dev:/usr/lib/llvm-19/lib/clang/19/include/sanitizer llvm-19:llvm-symbolizer-19)
 PACKAGE_NEEDS=(debhelper:dh lintian:lintian git:git)
