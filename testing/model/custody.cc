@@ -211,6 +211,7 @@ CustodyState::Supplied& Custody::TakeFromPool(CustodyState::Supplied& supplied) 
 }
 
 void Custody::MergeSpellings() {
+  state_.payments_before_rules_9 = state_.payments.size();
   for (CustodyState::Supplied& later : state_.addresses) {
     CustodyState::Supplied& first = *FindAddress(later.address);
     if (&first == &later) {

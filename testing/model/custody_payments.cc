@@ -120,7 +120,11 @@ Reason Custody::Request(Command command) {
   for (const Payment& known : state_.payments) {
     if (!client_id.empty() && known.account == withdrawal.account &&
         known.client_id == withdrawal.client_id && state_.KnowsIdOf(known)) {
-      return HaveSameContent(known, withdrawal) ? RespondToRepeat(known) : PAYMENT_ID_REUSED;
+      const bool knows_spelling = known.id > state_.payments_before_rules_9 ||
+                                  known.address == withdrawal.address ||
+                                  known.address == CanonicalAddress(withdrawal.address);
+      return HaveSameContent(known, withdrawal) && knows_spelling ? RespondToRepeat(known)
+                                                                  : PAYMENT_ID_REUSED;
     }
   }
   return Hold(withdrawal, *terms);

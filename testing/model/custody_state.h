@@ -70,6 +70,7 @@ struct CustodyState {
   std::vector<Dust> dust;  // each asset that has ever had dust, a held deposit or a shortfall
   std::vector<Shortfall> shortfalls;
   std::vector<std::uint64_t> held;  // payment ids
+  std::uint64_t payments_before_rules_9 = 0;
   std::int64_t horizon_s = 0;
   std::int64_t last_undated_ns = 0;  // when such a deposit was credited
   std::int64_t last_dated_ns = 0;
