@@ -14,11 +14,13 @@
 #include <memory>
 #include <string>
 #include <system_error>
+#include <vector>
 
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "bench/cluster/cluster_member.h"
 #include "bench/cluster/reference_load.h"
+#include "bench/cluster/reference_readers.h"
 #include "bench/common/bench_callback.h"
 #include "bench/common/bench_cluster.h"
 #include "bench/common/cpu_time.h"
@@ -42,8 +44,9 @@ struct ReferenceArguments {
   std::size_t accounts = ReferenceLoad::kAccounts;
   double rate = 5'000;
   double seconds = 20;
-  double flood_seconds = 30;
+  double flood_seconds = 100;  // long enough for history's compaction to begin
   int snapshot_seconds = 600;
+  bool has_readers = true;
   bool has_echo = true;
   bool sets_limits = true;
 };
@@ -113,6 +116,7 @@ class ReferenceBench {
       return Status::Ok();
     }
     Status status = Connect();
+    ReferenceReaders readers(ReadAddresses(), ReferenceLoad::SymbolNames());
     const auto cpu_before = CpuSeconds();
     const std::size_t first_line = cluster_->LineCount();
     const std::int64_t start_ns = clock_.MonotonicNs();
@@ -148,8 +152,22 @@ class ReferenceBench {
       }
     }
     fmt::print("\n");
+    if (const ReferenceReaders::Tally read = readers.Stop(); arguments_.has_readers) {
+      fmt::print(
+          "  readers: {} queries, in us: p50 {}, p99 {}; {} stream messages; {} failure(s)\n",
+          read.query_ns.count(), read.query_ns.Percentile(50) / kNsPerUs,
+          read.query_ns.Percentile(99) / kNsPerUs, read.stream_messages, read.failures);
+    }
     std::fflush(stdout);
     return Status::Ok();
+  }
+
+  [[nodiscard]] std::vector<std::string> ReadAddresses() const {
+    std::vector<std::string> addresses;
+    for (int member = 0; arguments_.has_readers && member < cluster_->size(); ++member) {
+      addresses.push_back(cluster_->http_address(member));
+    }
+    return addresses;
   }
 
   Status Connect() {
@@ -203,6 +221,8 @@ void AddReferenceBench(CLI::App& bench, int& exit_code) {
       .add_option("--snapshot-seconds", arguments->snapshot_seconds,
                   "Longest time between snapshots")
       ->check(CLI::PositiveNumber);
+  command.add_flag("--readers,!--no-readers", arguments->has_readers,
+                   "Query trades and subscribe to market data on every node");
   command.add_flag("--echo,!--no-echo", arguments->has_echo, "Also measure a bare Aeron Cluster");
   command.add_flag("--limits,!--no-limits", arguments->sets_limits,
                    "Set the limits of customers and connections, which release 0.3 lacks");

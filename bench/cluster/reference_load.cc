@@ -37,6 +37,11 @@ std::array<std::uint32_t, 2> ReferenceAssetsOf(std::uint32_t symbol) {
           kFirstReferenceId + rank % kReferenceQuotes};
 }
 
+std::string ReferenceNameOf(std::uint32_t symbol) {
+  const auto [base, quote] = ReferenceAssetsOf(symbol);
+  return fmt::format("A{}A{}", base, quote);
+}
+
 // By Zipf's law, which gives the busiest of 200 symbols a sixth. `quantile` is from 0 to 1.
 std::uint32_t ReferenceSymbolAt(double quantile) {
   double left = 0;
@@ -95,6 +100,15 @@ ReferenceLoad::ReferenceLoad(std::size_t accounts) : traders_(accounts) {
   }
 }
 
+std::vector<std::string> ReferenceLoad::SymbolNames() {
+  std::vector<std::string> names;
+  names.reserve(kReferenceSymbols);
+  for (std::uint32_t rank = 0; rank < kReferenceSymbols; ++rank) {
+    names.push_back(ReferenceNameOf(kFirstReferenceId + rank));
+  }
+  return names;
+}
+
 Status ReferenceLoad::CreateKeys(const std::string& key_directory) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(key_directory));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto store, EmbeddedKeyStore::Open(key_directory));
@@ -117,13 +131,12 @@ Status ReferenceLoad::OpenMarket(const std::string& address, const Credentials& 
   }
   for (std::uint32_t id = kFirstReferenceId; id < kFirstReferenceId + kReferenceSymbols; ++id) {
     const auto [base, quote] = ReferenceAssetsOf(id);
-    LOCKSTEP_RETURN_IF_ERROR(
-        client->Queue(commands.CreateSymbol({.symbol = id,
-                                             .name = fmt::format("A{}A{}", base, quote),
-                                             .base_asset = base,
-                                             .quote_asset = quote,
-                                             .maker_fee_ppm = 1'000,
-                                             .taker_fee_ppm = 1'000})));
+    LOCKSTEP_RETURN_IF_ERROR(client->Queue(commands.CreateSymbol({.symbol = id,
+                                                                  .name = ReferenceNameOf(id),
+                                                                  .base_asset = base,
+                                                                  .quote_asset = quote,
+                                                                  .maker_fee_ppm = 1'000,
+                                                                  .taker_fee_ppm = 1'000})));
   }
   std::uint64_t deposits = 0;
   for (std::size_t number = 0; const Trader& trader : traders_) {

@@ -42,6 +42,9 @@ class ReferenceLoad {
 
   explicit ReferenceLoad(std::size_t accounts = kAccounts);
 
+  // The busiest symbol comes first.
+  [[nodiscard]] static std::vector<std::string> SymbolNames();
+
   [[nodiscard]] Status CreateKeys(const std::string& key_directory);
   [[nodiscard]] Status OpenMarket(const std::string& address, const Credentials& admin) const;
   // Gives up the commands in flight.

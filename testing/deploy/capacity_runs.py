@@ -46,7 +46,7 @@ def rest(directory):
 
 
 def sbe(directory):
-    output = output_of(directory, "bench", "reference", "--members", 1, "--no-echo", "--seconds", 0, "--flood-seconds", SECONDS, "--dir", directory)
+    output = output_of(directory, "bench", "reference", "--members", 1, "--no-echo", "--no-readers", "--seconds", 0, "--flood-seconds", SECONDS, "--dir", directory)
     return int(re.search(r"flood: (\d+)", output)[1])
 
 

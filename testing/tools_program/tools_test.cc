@@ -58,6 +58,7 @@ TEST(ToolsTest, ReferenceWorkloadIsAcceptedAndStored) {
   EXPECT_EQ(measured.exit_code, 0) << measured.output;
   EXPECT_THAT(measured.output, ::testing::ContainsRegex("warm-up: [^;]*; (39..|4000) accepted"));
   EXPECT_THAT(measured.output, HasSubstr("flood: "));
+  EXPECT_THAT(measured.output, ::testing::ContainsRegex("readers: [1-9][^;]*; [^;]*; 0 failure"));
 }
 
 TEST(ToolsTest, ClusterBenchmarksRunTheGivenProgram) {
