@@ -3,6 +3,7 @@
 #include <string>
 
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

@@ -62,10 +62,10 @@ void HistoryRecorder::Ask(std::int64_t log_position,
   writer_.Ask(log_position, std::move(query));
 }
 
-void HistoryRecorder::AskForOrders(std::int64_t log_position,
-                                   std::function<void(const HistoryView&)> query) {
+void HistoryRecorder::AskStored(std::int64_t log_position,
+                                std::function<void(const HistoryView&)> query) {
   tail_.Hurry(log_position);
-  writer_.AskForOrders(log_position, std::move(query));
+  writer_.AskStored(log_position, std::move(query));
 }
 
 void HistoryRecorder::ReadOpen(std::int64_t log_position, const OpenQuery& query,
@@ -95,7 +95,7 @@ void HistoryRecorder::WasClientIdUsed(std::int64_t log_position, AccountId accou
 void HistoryRecorder::QueryMarket(
     std::int64_t log_position, SymbolId symbol,
     std::function<void(Result<StoredMarket>, std::int64_t log_position)> done) {
-  Ask(log_position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
+  AskStored(log_position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
     done(LoadStoredMarket(*store_, symbol), writer_.stored_position());
   });
 }
@@ -103,8 +103,8 @@ void HistoryRecorder::QueryMarket(
 Status HistoryRecorder::CopyTo(const std::string& directory) const {
   const auto written = std::make_shared<std::promise<void>>();
   const auto done = written->get_future();
-  writer_.Ask(tail_.seen_position(),
-              [written](const HistoryView& /*view*/) { written->set_value(); });
+  writer_.AskStored(tail_.seen_position(),
+                    [written](const HistoryView& /*view*/) { written->set_value(); });
   done.wait_for(std::chrono::seconds(2));
   return store_->CopyTo(directory);
 }

@@ -100,8 +100,8 @@ class HistoryRecorder final : public History, public SessionHistory {
   // Stop runs all pending queries, with status kUnavailable if their log position was not reached.
   // Queries after Stop run the same way, on the caller's thread.
   void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) override;
-  void AskForOrders(std::int64_t log_position,
-                    std::function<void(const HistoryView&)> query) override;
+  // Like Ask, but first writes everything up to `log_position`.
+  void AskStored(std::int64_t log_position, std::function<void(const HistoryView&)> query);
   void ReadOpen(std::int64_t log_position, const OpenQuery& query,
                 std::function<void(OpenPiece)> on_piece) override;
   void ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,

@@ -17,8 +17,8 @@ namespace {
 
 // How many events are processed before the thread checks its other tasks.
 constexpr std::size_t kWriterEventsPerCycle = 2'000;
-// While history is behind, a query lets its batch grow for this long. Otherwise a steady stream of
-// queries would keep the batches too small to pack, and history would fall further behind.
+// While history is behind, AskStored lets the batch grow for this long. Otherwise a steady stream of
+// such queries would keep the batches too small to pack, and history would fall further behind.
 constexpr std::int64_t kQueryBatchingNs = 20 * kNsPerMs;
 // The thread gets a higher priority before the backlog overflows into the spool, which only adds
 // work. It keeps that priority until the backlog has been small for kBoostNs, because one large
@@ -64,51 +64,44 @@ void HistoryWriter::Stop(std::int64_t limit_ns) {
   }
 }
 
-void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback query) {
+void HistoryWriter::AskStored(std::int64_t log_position, PendingQueries::Callback query) {
   log_position = std::max(log_position, shown_position_.load());
-  if (queries_.Add(log_position, query)) {
+  if (stored_queries_.Add(log_position, query)) {
     waker_.Notify();
   } else {
     RunQuery({log_position, std::move(query)});
   }
 }
 
-void HistoryWriter::AskForOrders(std::int64_t log_position, PendingQueries::Callback query) {
-  if (order_queries_.Add(log_position, query)) {
+void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback query) {
+  if (queries_.Add(log_position, query)) {
     waker_.Notify();
   } else {
-    Ask(log_position, std::move(query));
+    AskStored(log_position, std::move(query));
   }
 }
 
 void HistoryWriter::ReadOpen(std::int64_t log_position, const OpenQuery& query,
                              std::function<void(OpenPiece)> on_piece) {
-  PendingQueries::Callback scan =
-      [this, query, on_piece = std::move(on_piece)](const HistoryView& view) mutable {
-        if (!view.status().ok()) {
-          on_piece({.status = view.status()});
-          return;
-        }
-        RunningScans at_once;  // after Stop, this runs on the caller's thread
-        RunningScans& scans = stopping_.load() ? at_once : scans_;
-        scans.Start(OpenOrderScan(store_, row_writer_.open_orders(), query, unwritten_),
-                    std::move(on_piece));
-        at_once.Finish();
-      };
-  if (query.selection == OpenSelection::kLists) {
-    Ask(log_position, std::move(scan));
-  } else {
-    AskForOrders(log_position, std::move(scan));
-  }
+  Ask(log_position, [this, query, on_piece = std::move(on_piece)](const HistoryView& view) mutable {
+    if (!view.status().ok()) {
+      on_piece({.status = view.status()});
+      return;
+    }
+    RunningScans at_once;  // after Stop, this runs on the caller's thread
+    RunningScans& scans = stopping_.load() ? at_once : scans_;
+    scans.Start(OpenOrderScan(store_, row_writer_.open_orders(), query), std::move(on_piece));
+    at_once.Finish();
+  });
 }
 
 void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                               std::function<void(Result<HistoryPage>)> done) {
-  Ask(log_position,
-      [this, symbol, after = std::move(after), done = std::move(done)](const HistoryView& view) {
-        done(view.status().ok() ? row_writer_.ExportRows(symbol, after)
-                                : std::unexpected(view.status()));
-      });
+  AskStored(log_position, [this, symbol, after = std::move(after),
+                           done = std::move(done)](const HistoryView& view) {
+    done(view.status().ok() ? row_writer_.ExportRows(symbol, after)
+                            : std::unexpected(view.status()));
+  });
 }
 
 void HistoryWriter::ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
@@ -199,7 +192,7 @@ bool HistoryWriter::DoWork() {
   if (!IsRetrying()) {
     worked = ProcessEvents();
   }
-  worked = RunOrderQueries() || worked;
+  worked = RunQueries() || worked;
   if (!IsRetrying()) {
     Status status = store_.Problem();  // check it even if there is nothing to write
     if (status.ok() && IsWriteDue()) {
@@ -219,7 +212,7 @@ bool HistoryWriter::DoWork() {
     }
   }
   worked = scans_.Continue() || worked;
-  return RunQueries() || worked;
+  return RunStoredQueries() || worked;
 }
 
 void HistoryWriter::Retry() {
@@ -301,11 +294,11 @@ bool HistoryWriter::IsWriteDue() const {
   const std::int64_t folded = row_writer_.folded_position();
   const std::int64_t wanted = wanted_durable_.load();
   const bool is_behind = block_offset_ < block_.size() || !backlog_.Empty();
-  const bool is_queried = queries_.HasBetween(stored, folded) &&
+  const bool is_queried = stored_queries_.HasBetween(stored, folded) &&
                           (!is_behind || row_writer_.WaitedNs() >= kQueryBatchingNs);
   return row_writer_.batch_finished() || row_writer_.FillsFile() || row_writer_.HasWaitedEnough() ||
          lost_.load() || (wanted > stored && wanted <= folded) || is_queried ||
-         (row_writer_.is_open_ahead() && queries_.size() != 0);
+         (row_writer_.is_open_ahead() && stored_queries_.size() != 0);
 }
 
 bool HistoryWriter::MustSync() const {
@@ -313,26 +306,27 @@ bool HistoryWriter::MustSync() const {
          stored_position() > durable_position_.load();
 }
 
-std::int64_t HistoryWriter::OrderQueryLimit() const {
+std::int64_t HistoryWriter::QueryLimit() const {
   if (IsRetrying() || HasStoppedRecording()) {
     return INT64_MAX;
   }
   return row_writer_.in_entry() ? stored_position() : row_writer_.folded_position();
 }
 
-bool HistoryWriter::RunOrderQueries() {
+bool HistoryWriter::RunQueries() {
   const std::int64_t until_ns = clock_.MonotonicNs() + kQuerySliceNs;
   bool worked = false;
-  while (auto waiting = order_queries_.Take(OrderQueryLimit())) {
+  while (auto waiting = queries_.Take(QueryLimit())) {
     worked = true;
-    unwritten_ = HasProblem() ? nullptr : row_writer_.ReadUnwritten();
-    if (unwritten_ == nullptr) {
-      Ask(waiting->log_position, std::move(waiting->query));
+    UnwrittenRows* const unwritten = HasProblem() ? nullptr : row_writer_.ReadUnwritten();
+    if (unwritten == nullptr) {
+      AskStored(waiting->log_position, std::move(waiting->query));
       continue;
     }
     shown_position_ = row_writer_.folded_position();
+    store_.Show(unwritten);
     RunQuery(*waiting);
-    unwritten_ = nullptr;
+    store_.Show(nullptr);
     if (clock_.MonotonicNs() >= until_ns) {
       break;
     }
@@ -340,7 +334,7 @@ bool HistoryWriter::RunOrderQueries() {
   return worked;
 }
 
-bool HistoryWriter::RunQueries() {
+bool HistoryWriter::RunStoredQueries() {
   const std::int64_t until_ns = clock_.MonotonicNs() + kQuerySliceNs;
   const bool cannot_wait = IsRetrying() || HasStoppedRecording();
   if (row_writer_.is_open_ahead() && !cannot_wait) {
@@ -348,7 +342,7 @@ bool HistoryWriter::RunQueries() {
   }
   bool worked = false;
   do {
-    const auto waiting = queries_.Take(cannot_wait ? INT64_MAX : stored_position());
+    const auto waiting = stored_queries_.Take(cannot_wait ? INT64_MAX : stored_position());
     if (!waiting) {
       return worked;
     }
@@ -359,8 +353,10 @@ bool HistoryWriter::RunQueries() {
 }
 
 void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
+  const std::int64_t position =
+      store_.unwritten() != nullptr ? row_writer_.folded_position() : stored_position();
   Status status;
-  if (unwritten_ == nullptr && waiting.log_position > stored_position()) {
+  if (waiting.log_position > position) {
     const Status problem = Problem();
     status = {StatusCode::kUnavailable, "history has not reached position " +
                                             std::to_string(waiting.log_position) + ": " +
@@ -368,9 +364,9 @@ void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
   } else if (rejects_after_gap_.load() && first_gap()) {
     status = {StatusCode::kUnavailable, "history has a gap on this node; ask another node"};
   }
-  const StoredBooks books(store_, row_writer_.reference(), stored_position());
+  const StoredBooks books(store_, row_writer_.reference(), position);
   waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status), &books,
-                          &row_writer_.fundings(), unwritten_));
+                          &row_writer_.fundings()));
 }
 
 void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {
@@ -418,8 +414,8 @@ void HistoryWriter::Sleep() {
   waker_.Arm();
   const bool cannot_wait = IsRetrying() || HasStoppedRecording();
   const bool has_work = (wake_on_push && !backlog_.Empty()) ||
-                        queries_.HasUpTo(cannot_wait ? INT64_MAX : stored_position()) ||
-                        order_queries_.HasUpTo(OrderQueryLimit()) ||
+                        stored_queries_.HasUpTo(cannot_wait ? INT64_MAX : stored_position()) ||
+                        queries_.HasUpTo(QueryLimit()) ||
                         (!IsRetrying() && (MustSync() || IsWriteDue()));
   if (!has_work && !stopping_.load()) {
     waker_.Wait(limit_ns);
@@ -449,13 +445,13 @@ void HistoryWriter::Finish() {
     OnWriteFailure(status);
   }
   scans_.Finish();
-  while (!order_queries_.CloseIfEmpty()) {
-    while (auto waiting = order_queries_.Take(INT64_MAX)) {
-      Ask(waiting->log_position, std::move(waiting->query));
+  while (!queries_.CloseIfEmpty()) {
+    while (auto waiting = queries_.Take(INT64_MAX)) {
+      AskStored(waiting->log_position, std::move(waiting->query));
     }
   }
-  while (!queries_.CloseIfEmpty()) {
-    while (const auto waiting = queries_.Take(INT64_MAX)) {
+  while (!stored_queries_.CloseIfEmpty()) {
+    while (const auto waiting = stored_queries_.Take(INT64_MAX)) {
       RunQuery(*waiting);
     }
   }

@@ -1,10 +1,9 @@
 // Stores the backlog and runs queries, both on the history thread. A query therefore sees a stable
 // state and needs no lock.
 //
-// One database write covers many log entries. It happens when the batch is old or large enough, or
-// when a query needs entries that are not stored yet. Queries for single or open orders read the
-// batch instead. A write holds whole entries and the log position of the last one, so that each
-// entry is stored exactly once.
+// One database write covers many log entries, and happens when the batch is old or large enough.
+// Queries read the batch until then. A write holds whole entries and the log position of the last
+// one, so that each entry is stored exactly once.
 // Loading a snapshot that is newer than the stored log position leaves a gap. The writer reports
 // the gap, records it in the store and skips it.
 //
@@ -67,8 +66,8 @@ class HistoryWriter {
 
   // See History::Ask. After Stop, the query runs immediately on the caller's thread.
   void Ask(std::int64_t log_position, PendingQueries::Callback query);
-  // See History::AskForOrders.
-  void AskForOrders(std::int64_t log_position, PendingQueries::Callback query);
+  // Like Ask, but first writes everything up to `log_position`.
+  void AskStored(std::int64_t log_position, PendingQueries::Callback query);
   // See History::ReadOpen.
   void ReadOpen(std::int64_t log_position, const OpenQuery& query,
                 std::function<void(OpenPiece)> on_piece);
@@ -91,7 +90,7 @@ class HistoryWriter {
   [[nodiscard]] std::int64_t durable_position() const { return durable_position_.load(); }
   [[nodiscard]] std::uint64_t write_errors() const { return write_errors_.load(); }
   [[nodiscard]] std::size_t pending_queries() const {
-    return queries_.size() + order_queries_.size();
+    return queries_.size() + stored_queries_.size();
   }
   // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
@@ -107,11 +106,11 @@ class HistoryWriter {
   bool ProcessEvents();
   [[nodiscard]] bool NextBlock();
   [[nodiscard]] bool IsWriteDue() const;
-  // Runs them on the unwritten batch or, if that is impossible, moves them to the other queries.
-  bool RunOrderQueries();
-  // The log position up to which RunOrderQueries has work now.
-  [[nodiscard]] std::int64_t OrderQueryLimit() const;
+  // Runs them on the unwritten batch or, if that is impossible, passes them to AskStored.
   bool RunQueries();
+  // The log position up to which RunQueries has work now.
+  [[nodiscard]] std::int64_t QueryLimit() const;
+  bool RunStoredQueries();
   void RunQuery(const PendingQueries::Waiting& waiting);
   // `took_ns`: duration of the failed attempt.
   void OnWriteFailure(const Status& status, std::int64_t took_ns = 0);
@@ -135,7 +134,7 @@ class HistoryWriter {
   HistoryTrail trail_;
   RowWriter row_writer_;
   PendingQueries queries_;
-  PendingQueries order_queries_;
+  PendingQueries stored_queries_;
   // The newest unwritten entry that a query has seen. No later query may see less.
   std::atomic<std::int64_t> shown_position_{0};
   Waker waker_;
@@ -156,7 +155,6 @@ class HistoryWriter {
 
   // Used only by the history thread:
   RunningScans scans_;
-  UnwrittenOrders* unwritten_ = nullptr;  // set while a query runs on them
   std::vector<std::byte> block_;
   std::size_t block_offset_ = 0;
   std::int64_t retry_ns_ = 0;  // time of the next attempt; 0: the last write succeeded

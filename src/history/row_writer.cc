@@ -10,13 +10,13 @@
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/api/history.h"
-#include "history/api/unwritten_orders.h"
 #include "history/folds/payment_rows.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"
 #include "history/store/store.h"
+#include "history/store/unwritten_rows.h"
 #include "history/trailing_stop_repair.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"
@@ -291,9 +291,9 @@ bool RowWriter::HasWaitedEnough() const {
   return !is_filling_fast || clock_.MonotonicNs() - grown_ns_ >= kMaxPendingNs;
 }
 
-UnwrittenOrders* RowWriter::ReadUnwritten() {
+UnwrittenRows* RowWriter::ReadUnwritten() {
   const bool is_readable = !in_entry_ && !batch_finished_ && !is_open_ahead_ && !HasMigration();
-  return is_readable && unwritten_.CatchUp() ? &unwritten_ : nullptr;
+  return is_readable ? &unwritten_ : nullptr;
 }
 
 void RowWriter::FinishOrders() {

@@ -21,7 +21,7 @@
 #include "base/time_units.h"
 #include "history/api/funding_index.h"
 #include "history/api/history.h"
-#include "history/batch_orders.h"
+#include "history/batch_reader.h"
 #include "history/completeness.h"
 #include "history/folds/contract_fold.h"
 #include "history/folds/ledger_fold.h"
@@ -73,9 +73,9 @@ class RowWriter {
     return exports_.Next(symbol, after, stored_position_.load());
   }
 
-  // Returns null if the batch must be written before a query can see its orders. The result is valid
+  // Returns null if the batch must be written before a query can see its rows. The result is valid
   // until the next event.
-  [[nodiscard]] UnwrittenOrders* ReadUnwritten();
+  [[nodiscard]] UnwrittenRows* ReadUnwritten();
 
   [[nodiscard]] bool HasPending() const { return folded_position_ > stored_position_.load(); }
   [[nodiscard]] bool FillsFile() const { return ExpectedRows() >= rows_per_file_; }
@@ -133,7 +133,7 @@ class RowWriter {
   std::atomic<std::uint64_t> commands_{0};
 
   RowBatch rows_;
-  BatchOrders unwritten_{rows_, orders_};
+  BatchReader unwritten_{rows_, orders_, trades_, ledger_};
   std::size_t finished_rows_ = 0;  // size of the finished batch before packing
   bool batch_finished_ = false;    // the batch is complete, but the disk has not accepted it yet
   bool is_open_ahead_ = false;     // open_ already includes rows_, which are not in the store yet

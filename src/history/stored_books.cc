@@ -14,6 +14,7 @@
 #include "history/folds/ledger_fold.h"
 #include "history/folds/payment_rows.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

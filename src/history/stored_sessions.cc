@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/threads/yield_counter.h"
 #include "history/completeness.h"
+#include "history/store/history_cursor.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/SessionEvent.h"

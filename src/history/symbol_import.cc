@@ -6,6 +6,7 @@
 
 #include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
+#include "history/store/history_cursor.h"
 
 namespace lockstep {
 namespace {

@@ -5,6 +5,7 @@
 #include "base/strong_id.h"
 #include "history/api/history.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/row_batch.h"
 
 namespace lockstep {

@@ -14,6 +14,7 @@
 #include "history/api/books.h"
 #include "history/blocks/ledger_chunk.h"
 #include "history/history_recorder.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "history/store/store.h"
 #include "lockstep_sbe/OrderType.h"

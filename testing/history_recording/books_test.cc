@@ -46,20 +46,22 @@ class BooksTest : public RecordingFixture {
       market_.ApplyRandomEntry(30, max_step_ns);
     }
   }
-  void Read(History& history, const std::function<void(const BooksView&)>& read) const {
+  void Read(HistoryRecorder& history, const std::function<void(const BooksView&)>& read) const {
     QueryAndWait(history, market_.position(), [&](const HistoryView& view) {
       read(view.books());
       EXPECT_TRUE(view.status().ok()) << view.status().message();
     });
   }
   // Appends a page to `rows`, and advances the query. Returns false after the last page.
-  bool ReadPage(History& history, StatementQuery& query, std::vector<LedgerRow>& rows) const {
-    Read(history, [&](const BooksView& books) {
-      const StatementPage page = books.Statement(query);
-      EXPECT_LE(page.rows.size(), query.limit);
-      rows.insert(rows.end(), page.rows.begin(), page.rows.end());
-      query.cursor = page.next;
-    });
+  bool ReadPage(HistoryRecorder& history, StatementQuery& query,
+                std::vector<LedgerRow>& rows) const {
+    std::vector<StatementPage> pages;  // before and after the write
+    Read(history, [&](const BooksView& books) { pages.push_back(books.Statement(query)); });
+    const StatementPage& page = pages.at(1);
+    EXPECT_TRUE(pages.at(0).rows == page.rows);
+    EXPECT_LE(page.rows.size(), query.limit);
+    rows.insert(rows.end(), page.rows.begin(), page.rows.end());
+    query.cursor = page.next;
     return query.cursor.has_value();
   }
   std::vector<LedgerRow> Rows(StatementQuery query = {}) {
@@ -69,13 +71,15 @@ class BooksTest : public RecordingFixture {
     return rows;
   }
   std::vector<std::int64_t> Amounts(const PaymentQuery& query) {
-    std::vector<std::int64_t> amounts;
+    std::vector<std::vector<std::int64_t>> results;  // before and after the write
     Read(*recorder_, [&](const BooksView& books) {
+      std::vector<std::int64_t>& amounts = results.emplace_back();
       for (const Payment& payment : books.Payments(query)) {
         amounts.push_back(payment.amount);
       }
     });
-    return amounts;
+    EXPECT_EQ(results.at(0), results.at(1));
+    return results.at(1);
   }
 
   // These two add an event to the next log entry.
@@ -266,10 +270,17 @@ TEST_F(BooksTest, APaymentFilterWorksInStepsThatNewPaymentsDoNotShift) {
                            .skip = 1,
                            .matches = [](const Payment& payment) { return payment.id <= 4; }};
   PaymentScan scan;
-  Read(*recorder_, [&](const BooksView& books) { EXPECT_TRUE(books.ScanPayments(query, scan)); });
+  const auto step = [&] {
+    bool has_more = false;
+    QueryUnwritten(*recorder_, market_.position(), [&](const HistoryView& view) {
+      has_more = view.books().ScanPayments(query, scan);
+    });
+    return has_more;
+  };
+  EXPECT_TRUE(step());
   EXPECT_EQ(scan.examined, kRowsPerStep);
   deposit(kRowsPerStep + 3);
-  Read(*recorder_, [&](const BooksView& books) { EXPECT_FALSE(books.ScanPayments(query, scan)); });
+  EXPECT_FALSE(step());
   EXPECT_EQ(scan.payments.size(), 3U);
   EXPECT_THAT(Amounts(query), ElementsAre(3, 2, 1));
 }

@@ -18,6 +18,17 @@ constexpr std::size_t kAll = 1'000'000;
 constexpr HistoryRange kWhole{.from_id = {}, .start_ns = {}, .end_ns = {}, .limit = kAll};
 
 using Pair = std::pair<AccountId, SymbolId>;
+using Query = std::function<void(const HistoryView&)>;
+
+void AskAndWait(const std::function<void(const Query&)>& ask, const Query& query) {
+  auto done = std::make_shared<std::promise<void>>();
+  auto answered = done->get_future();
+  ask([&query, done](const HistoryView& view) {
+    query(view);
+    done->set_value();
+  });
+  ASSERT_EQ(answered.wait_for(std::chrono::seconds(120)), std::future_status::ready);
+}
 
 // A lookup by client order id finds only the last order with that id, and only if the order still
 // has it.
@@ -135,8 +146,7 @@ void ExpectSameCandles(const HistoryView& view, const NaiveHistory& naive, std::
 
 void ExpectSameOrders(History& history, std::int64_t position, const NaiveHistory& naive) {
   std::map<AccountId, std::vector<StoredOrder>> open;
-  const auto compared = std::make_shared<std::promise<void>>();
-  history.AskForOrders(position, [&, compared](const HistoryView& view) {
+  QueryUnwritten(history, position, [&](const HistoryView& view) {
     ExpectClientIds(view, naive);
     for (const auto& [key, order] : naive.orders()) {
       EXPECT_EQ(view.Order(order.account, order.symbol, order.order_id), order);
@@ -146,9 +156,7 @@ void ExpectSameOrders(History& history, std::int64_t position, const NaiveHistor
       }
     }
     EXPECT_TRUE(view.status().ok());
-    compared->set_value();
   });
-  compared->get_future().wait();
   for (const auto& [account, expected] : open) {
     std::vector<StoredOrder> found;
     const auto read = std::make_shared<std::promise<void>>();
@@ -163,15 +171,13 @@ void ExpectSameOrders(History& history, std::int64_t position, const NaiveHistor
   }
 }
 
-void QueryAndWait(History& history, std::int64_t position,
-                  const std::function<void(const HistoryView&)>& query) {
-  auto done = std::make_shared<std::promise<void>>();
-  auto answered = done->get_future();
-  history.Ask(position, [&query, done](const HistoryView& view) {
-    query(view);
-    done->set_value();
-  });
-  ASSERT_EQ(answered.wait_for(std::chrono::seconds(120)), std::future_status::ready);
+void QueryUnwritten(History& history, std::int64_t position, const Query& query) {
+  AskAndWait([&](const Query& wrapped) { history.Ask(position, wrapped); }, query);
+}
+
+void QueryAndWait(HistoryRecorder& history, std::int64_t position, const Query& query) {
+  QueryUnwritten(history, position, query);
+  AskAndWait([&](const Query& wrapped) { history.AskStored(position, wrapped); }, query);
 }
 
 }  // namespace lockstep

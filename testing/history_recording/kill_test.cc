@@ -42,8 +42,8 @@ TEST(RecordingChild, DISABLED_RecordsUntilItIsKilled) {
   market.SetUp();
   for (int i = 0; i < kEntries; ++i) {
     ApplyEntry(market);
-    // Queries cause small writes between the large ones.
-    (*recorder)->Ask(market.position(), [](const HistoryView&) {});
+    // These cause small writes between the large ones.
+    (*recorder)->AskStored(market.position(), [](const HistoryView&) {});
   }
   while (true) {
     std::this_thread::sleep_for(std::chrono::seconds(1));

@@ -51,19 +51,25 @@ void RecorderTest::StoreAndCompare(const HistoryOptions& options) {
 
 TEST_F(RecorderTest, StoresEverything) { StoreAndCompare(Options()); }
 
-TEST_F(RecorderTest, FindsOrdersWithoutWritingThem) {
+TEST_F(RecorderTest, QueriesReadTheBatchWithoutWritingIt) {
   HistoryMarket market(2);
   auto recorder = Open(market, Options());
   market.SetUp();
   market.Lead();
+  const auto compare = [&](const HistoryView& view) {
+    ExpectSameRows(view, market.naive());
+    ExpectSameCandles(view, market.naive(), market.now_ns());
+  };
   int unwritten = 0;
   for (int i = 1; i <= 100; ++i) {
     market.ApplyRandomEntry(10);
     ExpectSameOrders(*recorder, market.position(), market.naive());
-    unwritten += recorder->stored_position() < market.position() ? 1 : 0;
+    if (i % 3 == 0) {
+      QueryUnwritten(*recorder, 0, compare);
+      unwritten += recorder->stored_position() < market.position() ? 1 : 0;
+    }
     if (i % 20 == 0) {  // a client that has seen a filled order must find its fills
-      QueryAndWait(*recorder, 0,
-                   [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
+      QueryAndWait(*recorder, 0, compare);
     }
   }
   EXPECT_GT(unwritten, 0);

@@ -114,6 +114,7 @@ TEST_F(RetentionTest, TheNewestTradeOfAQuietSymbolIsKept) {
   const auto is_reduced = [&] {
     std::size_t stored = 0;
     QueryAndWait(*recorder, market.position(), [&](const HistoryView& view) {
+      stored = 0;
       for (const auto& [symbol, all] : trades) {
         const auto found = view.Trades(symbol, kWhole);
         ASSERT_FALSE(found.empty());

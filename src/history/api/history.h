@@ -475,11 +475,6 @@ class History {
  public:
   virtual ~History() = default;
   virtual void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) = 0;
-  // A cheaper Ask, for a query that calls only Order, OrderByClientId, OrderOnceNamed and status.
-  virtual void AskForOrders(std::int64_t log_position,
-                            std::function<void(const HistoryView&)> query) {
-    Ask(log_position, std::move(query));
-  }
 
   // Reads an account's open orders, of which there may be millions. Other queries run between the
   // pieces, but all pieces show one state. This default returns a single piece.

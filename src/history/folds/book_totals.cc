@@ -9,6 +9,7 @@
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/LedgerBook.h"
 

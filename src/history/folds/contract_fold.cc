@@ -8,6 +8,7 @@
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "history/store/open_interest_rows.h"
 #include "lockstep_sbe/ExecutionReport.h"

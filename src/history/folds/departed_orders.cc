@@ -7,6 +7,7 @@
 
 #include "history/api/history.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

@@ -44,7 +44,7 @@ class LedgerFold {
   void OnSpotReport(std::span<const std::byte> event, RowBatch& rows);
   void OnPositionUpdate(std::span<const std::byte> event, RowBatch& rows);
   void OnPosting(std::span<const std::byte> event, RowBatch& rows);
-  // Adds the unfinished chunks and the totals. Call once per batch, between two log entries.
+  // Adds the unfinished chunks and the totals. Call between two log entries.
   void Finish(RowBatch& rows);
 
   [[nodiscard]] const ReferenceData& reference() const { return reference_; }

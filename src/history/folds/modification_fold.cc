@@ -2,6 +2,7 @@
 
 #include "history/api/history.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"

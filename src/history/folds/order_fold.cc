@@ -76,12 +76,14 @@ std::uint32_t OrderFold::Find(sbe::ExecutionReport& report) {
     changed_.emplace_back();
   }
   const std::uint32_t index = index_.FindOrAdd({report.orderId(), header.symbol()}, unused_.back());
-  if (index != unused_.back()) {
+  auto& [order, is_new, is_used, is_seen] = changed_[index];
+  if (std::exchange(is_seen, false) || !is_used) {
+    unsorted_.push_back(index);
+  }
+  if (is_used) {
     return index;
   }
   unused_.pop_back();
-  unsorted_.push_back(index);
-  auto& [order, is_new, is_used] = changed_[index];
   order.account = AccountId(header.account());
   order.symbol = SymbolId(header.symbol());
   order.order_id = OrderId(report.orderId());
@@ -97,7 +99,7 @@ bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes&
   auto report = Decode<sbe::ExecutionReport>(message);
   const sbe::ExecType::Value type = report.execType();
   const std::uint32_t index = Find(report);
-  auto& [order, is_new, is_used] = changed_[index];
+  auto& [order, is_new, is_used, is_seen] = changed_[index];
   if (type == sbe::ExecType::TRADE) {
     PutFill(FillOf(report, attributes), is_new, value_, rows);
   }
@@ -141,20 +143,29 @@ bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes&
   return is_new;
 }
 
-const StoredOrder* OrderFold::FindChanged(SymbolId symbol, OrderId order_id) const {
-  const auto index = index_.Find({order_id.value(), symbol.value()});
-  return index ? &changed_[*index].order : nullptr;
+OrderFold::OfAccount& OrderFold::IndexesOf(AccountId account) {
+  for (const std::uint32_t index : unsorted_) {
+    OfAccount& owner = by_account_[changed_[index].order.account.value()];
+    owner.all.push_back(index);
+    owner.unseen.push_back(index);
+  }
+  unsorted_.clear();
+  return by_account_[account.value()];
+}
+
+std::vector<const StoredOrder*> OrderFold::TakeUnseen(AccountId account) {
+  std::vector<const StoredOrder*> orders;
+  for (const std::uint32_t index : std::exchange(IndexesOf(account).unseen, {})) {
+    if (IsOf(account, index) && !std::exchange(changed_[index].is_seen, true)) {
+      orders.push_back(&changed_[index].order);
+    }
+  }
+  return orders;
 }
 
 std::vector<StoredOrder> OrderFold::ChangedOf(AccountId account, std::optional<SymbolId> symbol) {
-  for (const std::uint32_t index : unsorted_) {
-    by_account_[changed_[index].order.account.value()].push_back(index);
-  }
-  unsorted_.clear();
-  std::vector<std::uint32_t>& own = by_account_[account.value()];
-  std::erase_if(own, [&](std::uint32_t index) {
-    return !changed_[index].is_used || changed_[index].order.account != account;
-  });
+  std::vector<std::uint32_t>& own = IndexesOf(account).all;
+  std::erase_if(own, [&](std::uint32_t index) { return !IsOf(account, index); });
   std::ranges::sort(own);
   own.erase(std::ranges::unique(own).begin(), own.end());
   std::vector<StoredOrder> orders;
@@ -170,7 +181,7 @@ void OrderFold::Finish(RowBatch& rows) {
   // By account, so that its open orders and its series stay in the cache.
   std::vector<std::pair<AccountId, const StoredOrder*>> sorted;
   sorted.reserve(changed());
-  for (const auto& [order, is_new, is_used] : changed_) {
+  for (const auto& [order, is_new, is_used, is_seen] : changed_) {
     if (is_used) {
       sorted.emplace_back(order.account, &order);
     }

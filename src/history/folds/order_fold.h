@@ -39,29 +39,40 @@ class OrderFold {
 
   // The number of orders whose rows wait for Finish.
   [[nodiscard]] std::size_t changed() const { return index_.size(); }
-  // Returns one of those orders, or null.
-  [[nodiscard]] const StoredOrder* FindChanged(SymbolId symbol, OrderId order_id) const;
   // Returns an account's share of them. Covers all symbols if `symbol` is empty.
   [[nodiscard]] std::vector<StoredOrder> ChangedOf(AccountId account,
                                                    std::optional<SymbolId> symbol);
+  // Returns the account's share without the orders that an earlier call has returned as they are now.
+  // The result is valid until the next report.
+  [[nodiscard]] std::vector<const StoredOrder*> TakeUnseen(AccountId account);
 
  private:
   struct Changed {
     StoredOrder order;
     bool is_new = false;
     bool is_used = false;
+    bool is_seen = false;  // by TakeUnseen
+  };
+  // Indexes of changed_, some of them outdated or repeated.
+  struct OfAccount {
+    std::vector<std::uint32_t> all;
+    std::vector<std::uint32_t> unseen;
   };
 
   // Returns the index of the report's order in changed_, where it adds the order if necessary.
   std::uint32_t Find(sbe::ExecutionReport& report);
+  [[nodiscard]] OfAccount& IndexesOf(AccountId account);
+  [[nodiscard]] bool IsOf(AccountId account, std::uint32_t index) const {
+    return changed_[index].is_used && changed_[index].order.account == account;
+  }
 
   OpenOrderIndex& open_;
   FlatIndex index_;  // of changed_, by order id and symbol
   std::vector<Changed> changed_;
   std::vector<std::uint32_t> unused_;  // indexes of changed_
-  // Indexes of changed_, some of them outdated. Only ChangedOf sorts them by account.
+  // Indexes of changed_ that by_account_ lacks. Only a query sorts them.
   std::vector<std::uint32_t> unsorted_;
-  std::unordered_map<std::uint64_t, std::vector<std::uint32_t>> by_account_;
+  std::unordered_map<std::uint64_t, OfAccount> by_account_;
   std::int64_t newest_ns_ = 0;  // time of the newest report
   // No stored report is later than this. Empty until the first report after startup.
   std::optional<std::int64_t> finished_ns_;

@@ -11,6 +11,7 @@
 #include "history/api/books.h"
 #include "history/api/history.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"
 #include "history/store/store.h"

@@ -11,6 +11,7 @@
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "history/api/history.h"
+#include "history/store/history_cursor.h"
 #include "history/store/store.h"
 #include "protocol/candle.h"
 

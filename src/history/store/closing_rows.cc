@@ -8,6 +8,7 @@
 #include "base/time_units.h"
 #include "history/api/closings.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "history/store/row_range.h"
 

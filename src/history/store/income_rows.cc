@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "history/store/row_range.h"
 

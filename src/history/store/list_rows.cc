@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "history/api/merge_range.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 #include "history/store/row_range.h"
 
@@ -18,13 +19,12 @@ constexpr std::size_t kListAt = 1 + 8 + 4;
 }  // namespace
 
 Result<std::optional<StoredOrderList>> ReadOrderList(const HistoryStore& store, AccountId account,
-                                                     SymbolId symbol, std::uint64_t list_id,
-                                                     rocksdb::ManagedSnapshot* snapshot) {
+                                                     SymbolId symbol, std::uint64_t list_id) {
   std::string value;
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto found,
       store.Get(HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol).Put64(list_id),
-                value, snapshot));
+                value));
   if (!found) {
     return std::nullopt;
   }

@@ -17,9 +17,10 @@
 
 namespace lockstep {
 
-[[nodiscard]] Result<std::optional<StoredOrderList>> ReadOrderList(
-    const HistoryStore& store, AccountId account, SymbolId symbol, std::uint64_t list_id,
-    rocksdb::ManagedSnapshot* snapshot = nullptr);
+[[nodiscard]] Result<std::optional<StoredOrderList>> ReadOrderList(const HistoryStore& store,
+                                                                   AccountId account,
+                                                                   SymbolId symbol,
+                                                                   std::uint64_t list_id);
 [[nodiscard]] Result<bool> HasOrderLists(const HistoryStore& store, AccountId account,
                                          SymbolId symbol);
 [[nodiscard]] Result<std::optional<StoredOrderList>> FindOrderList(const HistoryStore& store,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 
 namespace lockstep {
 

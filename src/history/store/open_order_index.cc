@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "history/store/history_cursor.h"
+
 namespace lockstep {
 
 OpenKind OpenKindOf(const StoredOrder& order) {

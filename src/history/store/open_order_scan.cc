@@ -1,33 +1,54 @@
 #include "history/store/open_order_scan.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 
+#include "history/blocks/bounded_iterator.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
-#include "history/store/list_rows.h"
 
 namespace lockstep {
 
 OpenOrderScan::OpenOrderScan(const HistoryStore& store, const OpenOrderIndex& open,
-                             const OpenQuery& query, UnwrittenOrders* unwritten)
+                             const OpenQuery& query)
     : store_(store), query_(query), snapshot_(store.TakeSnapshot()), ids_(open.Candidates(query)) {
-  if (unwritten == nullptr) {
-    return;
+  if (store.unwritten() != nullptr) {
+    CopyUnwritten(*store.unwritten());
   }
-  for (const StoredOrder& order : unwritten->Changed(query.account, query.symbol)) {
-    std::string& row = unwritten_rows_[{order.symbol, order.order_id}];
+}
+
+void OpenOrderScan::CopyUnwritten(UnwrittenRows& unwritten) {
+  const std::vector<StoredOrder> changed = unwritten.Changed(query_.account, query_.symbol);
+  std::set<std::pair<SymbolId, OrderId>> changed_ids;
+  for (const StoredOrder& order : changed) {
+    changed_ids.emplace(order.symbol, order.order_id);
+  }
+  std::erase_if(ids_, [&](const auto& id) { return changed_ids.contains(id); });
+  for (const StoredOrder& order : changed) {
     if (order.is_open) {
-      EncodeOrder(order, row);
-    }
-  }
-  std::erase_if(ids_, [this](const auto& id) { return unwritten_rows_.contains(id); });
-  for (const auto& [id, row] : unwritten_rows_) {
-    if (!row.empty()) {
-      ids_.push_back(id);
+      const HistoryKey key =
+          HistoryKey::OfOrder(HistoryTable::kOrders, order.account, order.symbol, order.order_id);
+      EncodeOrder(order, unwritten_[std::string(key.view())]);
+      ids_.emplace_back(order.symbol, order.order_id);
     }
   }
   std::ranges::sort(ids_);
+  if (query_.selection == OpenSelection::kLists) {
+    const HistoryKey lists = HistoryKey(HistoryTable::kOrderLists).Put64(query_.account.value());
+    const UnwrittenRows::Rows& rows = unwritten.Covering(lists);
+    unwritten_.insert(rows.lower_bound(lists.view()),
+                      rows.lower_bound(KeyAfterPrefix(lists.view())));
+  }
+}
+
+Result<bool> OpenOrderScan::Get(const HistoryKey& key, std::string& value) const {
+  const auto row = unwritten_.find(key.view());
+  if (row == unwritten_.end()) {
+    return store_.Get(key, value, snapshot_.get());
+  }
+  value = row->second;
+  return true;
 }
 
 OpenPiece OpenOrderScan::Next() {
@@ -47,17 +68,14 @@ Status OpenOrderScan::ReadOrders(OpenPiece& piece) {
     order.account = query_.account;
     order.symbol = ids_[next_].first;
     order.order_id = ids_[next_].second;
-    const auto unwritten = unwritten_rows_.extract(ids_[next_]);
     LOCKSTEP_ASSIGN_OR_RETURN(
-        const auto found, unwritten
-                              ? true
-                              : store_.Get(HistoryKey::OfOrder(HistoryTable::kOrders, order.account,
-                                                               order.symbol, order.order_id),
-                                           value, snapshot_.get()));
+        const auto found,
+        Get(HistoryKey::OfOrder(HistoryTable::kOrders, order.account, order.symbol, order.order_id),
+            value));
     if (!found) {
       continue;
     }
-    LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(unwritten ? unwritten.mapped() : value, order));
+    LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(value, order));
     if (!query_.Selects(order)) {
       continue;
     }
@@ -71,12 +89,20 @@ Status OpenOrderScan::ReadOrders(OpenPiece& piece) {
 }
 
 Status OpenOrderScan::ReadLists(OpenPiece& piece) {
+  std::string value;
   for (std::size_t rows = 0; rows < kRowsPerPiece && !unread_lists_.empty(); ++rows) {
     const auto first = unread_lists_.extract(unread_lists_.begin());
-    LOCKSTEP_ASSIGN_OR_RETURN(auto found, ReadOrderList(store_, query_.account, first.mapped(),
-                                                        first.key(), snapshot_.get()));
-    if (auto& list = found) {
-      piece.lists.push_back(std::move(*list));
+    StoredOrderList list;
+    list.account = query_.account;
+    list.symbol = first.mapped();
+    list.list_id = first.key();
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto found, Get(HistoryKey::Prefix(HistoryTable::kOrderLists,
+                                                                       list.account, list.symbol)
+                                                        .Put64(list.list_id),
+                                                    value));
+    if (found) {
+      LOCKSTEP_RETURN_IF_ERROR(DecodeOrderList(value, list));
+      piece.lists.push_back(std::move(list));
     }
   }
   return Status::Ok();

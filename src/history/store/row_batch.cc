@@ -20,6 +20,12 @@ std::uint64_t LeadingBytes(std::uint64_t word, std::size_t bytes) {
   return bytes == 0 ? 0 : word & UINT64_MAX << (64 - 8 * bytes);
 }
 
+// Keeps the first `bytes` bytes of two big-endian words, 0 to 16.
+FlatIndex::Key LeadingBytes(const FlatIndex::Key& words, std::size_t bytes) {
+  const std::size_t first = std::min<std::size_t>(bytes, 8);
+  return {LeadingBytes(words.first, first), LeadingBytes(words.second, bytes - first)};
+}
+
 }  // namespace
 
 void RowBatch::Store(std::string_view key, std::string_view value, Slot& slot) {
@@ -45,15 +51,29 @@ void RowBatch::Add(const HistoryKey& key, std::string_view value, Kind kind) {
   slot.kind = kind;
   Store(key.view(), value, slot);
   const std::size_t length = SeriesBytes(key.table());
-  const std::size_t first = std::min<std::size_t>(length, 8);
-  const KeyPart prefix(LeadingBytes(key.WordAt(0), first),
-                       LeadingBytes(key.WordAt(8), length - first));
+  const KeyPart prefix = LeadingBytes({key.WordAt(0), key.WordAt(8)}, length);
   slot.after_series = {key.WordAt(length), key.WordAt(length + 8)};
   const auto next = static_cast<std::uint32_t>(series_.size());
   slot.series = series_numbers_.FindOrAdd(prefix, next);
   if (slot.series == next) {
     series_.emplace_back(prefix, next);
   }
+}
+
+std::vector<std::uint32_t> RowBatch::SeriesWith(const HistoryKey& prefix) const {
+  const std::size_t length = std::min(prefix.view().size(), SeriesBytes(prefix.table()));
+  const KeyPart wanted = LeadingBytes({prefix.WordAt(0), prefix.WordAt(8)}, length);
+  std::vector<std::uint32_t> found;
+  if (length < SeriesBytes(prefix.table())) {
+    for (const auto& [its_prefix, number] : series_) {
+      if (LeadingBytes(its_prefix, length) == wanted) {
+        found.push_back(number);
+      }
+    }
+  } else if (const auto number = series_numbers_.Find(wanted)) {
+    found.push_back(*number);
+  }
+  return found;
 }
 
 // A counting sort.

@@ -57,6 +57,12 @@ class RowBatch {
   }
   void Clear();
 
+  // The series are numbered from 0, in the order of their first rows.
+  [[nodiscard]] std::size_t series_count() const { return series_.size(); }
+  [[nodiscard]] std::uint32_t SeriesOfRow(std::size_t index) const { return slots_[index].series; }
+  // The series that may have a row with this key prefix. Visits all series if it covers several.
+  [[nodiscard]] std::vector<std::uint32_t> SeriesWith(const HistoryKey& prefix) const;
+
  private:
   static constexpr std::size_t kCacheLineBytes = 64;
   enum class Kind : std::uint8_t { kPut, kAppend, kDelete };

@@ -16,6 +16,7 @@
 
 #include "base/status.h"
 #include "history/api/history.h"
+#include "history/store/history_cursor.h"
 #include "history/store/store.h"
 
 namespace lockstep {

@@ -24,7 +24,6 @@
 #include <system_error>
 
 #include "base/os/posix_file.h"
-#include "history/blocks/block_cursor.h"
 #include "history/blocks/bounded_iterator.h"
 #include "history/store/open_rocksdb.h"
 #include "history/store/series_flush_policy.h"
@@ -126,8 +125,6 @@ rocksdb::Options StoreOptions() {
   options.info_log = std::make_shared<NoLog>();
   return options;
 }
-
-Status Closed() { return {StatusCode::kUnavailable, "history is closed after an error"}; }
 
 }  // namespace
 
@@ -415,6 +412,13 @@ Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value,
   if (db_ == nullptr) {
     return std::unexpected(Closed());
   }
+  if (unwritten_ != nullptr && snapshot == nullptr) {
+    const UnwrittenRows::Rows& rows = unwritten_->Covering(key);
+    if (const auto row = rows.find(key.view()); row != rows.end()) {
+      value = row->second;
+      return true;
+    }
+  }
   rocksdb::ReadOptions options;
   options.snapshot = snapshot == nullptr ? nullptr : snapshot->snapshot();
   const rocksdb::Status status = db_->Get(options, SliceOf(key), &value);
@@ -444,120 +448,6 @@ Result<bool> HistoryStore::GetFromBlock(std::string_view key, std::string& value
   }
   value = rest.front().value;
   return true;
-}
-
-HistoryCursor::~HistoryCursor() = default;
-
-HistoryCursor::HistoryCursor(const HistoryStore& store, const HistoryKey& prefix)
-    : store_(store), prefix_(prefix) {
-  if (store.db_ == nullptr) {
-    status_ = Closed();
-    return;
-  }
-  single_ = std::make_unique<BoundedIterator>(*store.db_, std::string(prefix.view()),
-                                              KeyAfterPrefix(prefix.view()));
-  if (HasBlocks(prefix.table())) {
-    packed_ = std::make_unique<BlockCursor>(*store.db_, prefix.view(), SeriesOf(prefix.view()));
-  }
-}
-
-bool HistoryCursor::Settle(bool is_forward, bool has_packed) {
-  const bool has_single = (*single_)->Valid();
-  if (!has_single) {
-    status_ = store_.TrackRead((*single_)->status());
-  }
-  if (packed_ != nullptr && !has_packed && status_.ok()) {
-    status_ = packed_->unpack_status().ok() ? store_.TrackRead(packed_->read_status())
-                                            : packed_->unpack_status();
-  }
-  is_forward_ = is_forward;
-  has_packed_ = has_packed;
-  is_at_single_ = has_single;
-  is_at_packed_ = has_packed;
-  if (has_single && has_packed) {
-    const int order = (*single_)->key().ToStringView().compare(packed_->row().key);
-    is_at_single_ = is_forward ? order <= 0 : order >= 0;
-    is_at_packed_ = order == 0 || !is_at_single_;
-  }
-  return status_.ok() && (has_single || has_packed);
-}
-
-bool HistoryCursor::Seek(const HistoryKey& key) {
-  if (!status_.ok()) {
-    return false;
-  }
-  // A seek visits every file. A search among packed rows would reach the same single row each time.
-  const bool is_in_place = sought_ && sought_->view() <= key.view() &&
-                           (!(*single_)->Valid() || key.view() <= (*single_)->key().ToStringView());
-  if (!is_in_place) {
-    (*single_)->Seek(SliceOf(key));
-    sought_ = key;
-  }
-  return Settle(true, packed_ != nullptr && packed_->Seek(key.view()));
-}
-
-bool HistoryCursor::SeekForPrev(const HistoryKey& key) {
-  if (!status_.ok()) {
-    return false;
-  }
-  (*single_)->SeekForPrev(SliceOf(key));
-  sought_.reset();
-  return Settle(false, packed_ != nullptr && packed_->SeekForPrev(key.view()));
-}
-
-bool HistoryCursor::SeekToLast() {
-  if (!status_.ok()) {
-    return false;
-  }
-  (*single_)->SeekToLast();
-  sought_.reset();
-  return Settle(false, packed_ != nullptr && packed_->SeekToLast());
-}
-
-// After a change of direction, the source that waits is on the wrong side of the current row.
-bool HistoryCursor::Next() {
-  if (!is_forward_ && packed_ != nullptr && !Seek(HistoryKey::FromBytes(key()))) {
-    return false;
-  }
-  if (is_at_single_) {
-    (*single_)->Next();
-    sought_.reset();
-  }
-  return Settle(true, is_at_packed_ ? packed_->Next() : has_packed_);
-}
-
-bool HistoryCursor::Prev() {
-  if (is_forward_ && packed_ != nullptr && !SeekForPrev(HistoryKey::FromBytes(key()))) {
-    return false;
-  }
-  if (is_at_single_) {
-    (*single_)->Prev();
-    sought_.reset();
-  }
-  return Settle(false, is_at_packed_ ? packed_->Prev() : has_packed_);
-}
-
-std::string_view HistoryCursor::key() const {
-  return is_at_single_ ? (*single_)->key().ToStringView() : packed_->row().key;
-}
-
-std::string_view HistoryCursor::value() const {
-  return is_at_single_ ? (*single_)->value().ToStringView() : packed_->row().value;
-}
-
-Result<std::vector<SymbolId>> SymbolsWithRows(const HistoryStore& store, HistoryTable table,
-                                              AccountId account) {
-  const HistoryKey prefix = HistoryKey(table).Put64(account.value());
-  std::vector<SymbolId> symbols;
-  HistoryCursor cursor(store, prefix);
-  for (bool more = cursor.SeekToFirst(); more;) {
-    const SymbolId symbol(KeyNumber32(cursor.key(), prefix.view().size()));
-    symbols.push_back(symbol);
-    more = symbol.value() != UINT32_MAX &&
-           cursor.Seek(HistoryKey::Prefix(table, account, SymbolId(symbol.value() + 1)));
-  }
-  LOCKSTEP_RETURN_IF_ERROR(cursor.status());
-  return symbols;
 }
 
 }  // namespace lockstep

@@ -15,24 +15,19 @@
 
 #include <cstdint>
 #include <memory>
-#include <optional>
 #include <shared_mutex>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/status.h"
-#include "base/strong_id.h"
 #include "history/blocks/row_block.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"
+#include "history/store/unwritten_rows.h"
 
 namespace lockstep {
-
-class BlockCursor;
-class BoundedIterator;
 
 class HistoryStore {
  public:
@@ -78,18 +73,23 @@ class HistoryStore {
   // kUnavailable while CopyTo is running.
   [[nodiscard]] Status Reopen();
 
-  // Returns false if there is no such row. With a snapshot, a row that existed at the snapshot has
-  // the value that it had then.
+  // Makes reads see these rows too, until the next call. Null: only the written rows.
+  void Show(UnwrittenRows* rows) { unwritten_ = rows; }
+  [[nodiscard]] UnwrittenRows* unwritten() const { return unwritten_; }
+
+  // Returns false if there is no such row. With a snapshot, a row that was written before the
+  // snapshot has the value that it had then.
   [[nodiscard]] Result<bool> Get(const HistoryKey& key, std::string& value,
                                  rocksdb::ManagedSnapshot* snapshot = nullptr) const;
   // Returns null if the store is closed.
   [[nodiscard]] std::unique_ptr<rocksdb::ManagedSnapshot> TakeSnapshot() const;
 
  private:
-  friend class HistoryCursor;
+  friend class WrittenCursor;
   class FirstError;
 
   HistoryStore(std::string directory, std::int64_t keep_seconds);
+  static Status Closed() { return {StatusCode::kUnavailable, "history is closed after an error"}; }
   [[nodiscard]] Status OpenDatabase(bool create_if_missing);
   // Checks that the disk has space for what RocksDB writes when it opens.
   [[nodiscard]] Status CheckDiskSpace() const;
@@ -109,53 +109,8 @@ class HistoryStore {
   std::unique_ptr<rocksdb::DB> db_;    // null if reopening failed
   // The block that Get read last. A query often looks up neighbouring orders.
   mutable RowBlock last_block_;
+  UnwrittenRows* unwritten_ = nullptr;
 };
-
-// Reads the rows with a given key prefix, in key order.
-class HistoryCursor {
- public:
-  HistoryCursor(const HistoryStore& store, const HistoryKey& prefix);
-  ~HistoryCursor();
-  HistoryCursor(const HistoryCursor&) = delete;
-  HistoryCursor& operator=(const HistoryCursor&) = delete;
-
-  // Moves to the first row at or after `key`, the last row at or before it, or the first or last
-  // row of the prefix. Returns false if there is none.
-  bool Seek(const HistoryKey& key);
-  bool SeekForPrev(const HistoryKey& key);
-  bool SeekToFirst() { return Seek(prefix_); }
-  bool SeekToLast();
-  bool Next();
-  bool Prev();
-
-  // The current row's key and value, valid until the cursor moves.
-  [[nodiscard]] std::string_view key() const;
-  [[nodiscard]] std::string_view value() const;
-  // The read error, after which the cursor finds nothing more; Ok at the end of the rows.
-  // kUnavailable if the store is closed.
-  [[nodiscard]] Status status() const { return status_; }
-
- private:
-  // Finishes a move: checks both sources for errors, and picks the one with the current row.
-  bool Settle(bool is_forward, bool has_packed);
-
-  const HistoryStore& store_;
-  const HistoryKey prefix_;
-  std::unique_ptr<BoundedIterator> single_;  // null: the store is closed
-  std::unique_ptr<BlockCursor> packed_;      // null: the table has no blocks
-  bool is_forward_ = true;                   // the direction of the last move
-  bool has_packed_ = false;                  // packed_ is at a row
-  // Which sources are at the current key. A source that is not waits at its next row.
-  bool is_at_single_ = false;
-  bool is_at_packed_ = false;
-  // single_ is at the first row from this key on. Empty after any move but a Seek.
-  std::optional<HistoryKey> sought_;
-  Status status_;  // the first error
-};
-
-// The symbols on which the account has a row, sorted. The table's keys must begin with both.
-[[nodiscard]] Result<std::vector<SymbolId>> SymbolsWithRows(const HistoryStore& store,
-                                                            HistoryTable table, AccountId account);
 
 [[nodiscard]] Status FromRocksDb(const rocksdb::Status& status);
 [[nodiscard]] inline rocksdb::Slice SliceOf(const HistoryKey& key) {

@@ -20,6 +20,7 @@
 #include "history/api/history.h"
 #include "history/blocks/row_block.h"
 #include "history/records/history_records.h"
+#include "history/store/history_cursor.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"

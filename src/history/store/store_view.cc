@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <set>
 #include <string>
 
 #include "history/api/closings.h"
@@ -11,6 +12,7 @@
 #include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
 #include "history/store/closing_rows.h"
+#include "history/store/history_cursor.h"
 #include "history/store/income_rows.h"
 #include "history/store/keys.h"
 #include "history/store/list_rows.h"
@@ -83,16 +85,11 @@ Value StoreView::ValueOr(Result<Value> result) const {
   return std::move(*result);
 }
 
-bool StoreView::GetNewest(const HistoryKey& key, std::string& value) const {
-  return (unwritten_ != nullptr && unwritten_->Get(key.view(), value)) ||
-         ValueOr(store_.Get(key, value));
-}
-
 std::optional<StoredOrder> StoreView::Order(AccountId account, SymbolId symbol,
                                             OrderId order_id) const {
   std::string value;
   const HistoryKey key = HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, order_id);
-  if (!GetNewest(key, value)) {
+  if (!ValueOr(store_.Get(key, value))) {
     const auto closing = ValueOr(FindClosing(store_, account, symbol, order_id.value()));
     return closing ? std::optional(OrderOfClosing(account, *closing)) : std::nullopt;
   }
@@ -111,7 +108,7 @@ std::optional<StoredOrder> StoreView::OrderOnceNamed(AccountId account, SymbolId
                                                      std::string_view client_order_id) const {
   std::string value;
   if (client_order_id.empty() || client_order_id.size() > limits::kMaxClientOrderIdBytes ||
-      !GetNewest(HistoryKey::OfClientId(account, symbol, client_order_id), value)) {
+      !ValueOr(store_.Get(HistoryKey::OfClientId(account, symbol, client_order_id), value))) {
     return std::nullopt;
   }
   StoredClientId id;
@@ -144,9 +141,16 @@ std::vector<StoredOrder> StoreView::Orders(AccountId account, SymbolId symbol,
 
 std::vector<StoredOrder> StoreView::OpenOrders(AccountId account,
                                                std::optional<SymbolId> symbol) const {
+  const auto stored = open_.Of(account, symbol);
+  std::set ids(stored.begin(), stored.end());
+  if (store_.unwritten() != nullptr) {
+    for (const StoredOrder& order : store_.unwritten()->Changed(account, symbol)) {
+      ids.emplace(order.symbol, order.order_id);
+    }
+  }
   std::vector<StoredOrder> orders;
-  for (const auto& [of_symbol, order_id] : open_.Of(account, symbol)) {
-    if (auto order = Order(account, of_symbol, order_id)) {
+  for (const auto& [of_symbol, order_id] : ids) {
+    if (auto order = Order(account, of_symbol, order_id); order && order->is_open) {
       orders.push_back(std::move(*order));
     }
   }

@@ -15,7 +15,6 @@
 #include "history/api/books.h"
 #include "history/api/funding_index.h"
 #include "history/api/history.h"
-#include "history/api/unwritten_orders.h"
 #include "history/store/open_order_index.h"
 #include "history/store/store.h"
 
@@ -24,15 +23,13 @@ namespace lockstep {
 class StoreView final : public HistoryView {
  public:
   // `status` is the initial status, before any read. books() requires `books`, and
-  // AllFundings requires `fundings`. Only Order and OrderByClientId see `unwritten`.
+  // AllFundings requires `fundings`.
   StoreView(const HistoryStore& store, const OpenOrderIndex& open, Status status,
-            const BooksView* books = nullptr, const FundingIndex* fundings = nullptr,
-            UnwrittenOrders* unwritten = nullptr)
+            const BooksView* books = nullptr, const FundingIndex* fundings = nullptr)
       : store_(store),
         open_(open),
         books_(books),
         fundings_(fundings),
-        unwritten_(unwritten),
         status_(std::move(status)) {}
 
   [[nodiscard]] Status status() const override {
@@ -123,7 +120,6 @@ class StoreView final : public HistoryView {
   template <class Value>
   Value ValueOr(Result<Value> result) const;
   void Record(const Status& status) const;
-  [[nodiscard]] bool GetNewest(const HistoryKey& key, std::string& value) const;
   // OrdersIn without the closings.
   [[nodiscard]] std::vector<StoredOrder> ListedOrders(ContractOrders list, AccountId account,
                                                       SymbolId symbol,
@@ -136,7 +132,6 @@ class StoreView final : public HistoryView {
   const OpenOrderIndex& open_;
   const BooksView* const books_;
   const FundingIndex* const fundings_;
-  UnwrittenOrders* const unwritten_;
   mutable Status status_;  // the first error
 };
 

@@ -5,6 +5,7 @@
 #include "base/time_units.h"
 #include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
+#include "history/store/history_cursor.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

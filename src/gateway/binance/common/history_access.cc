@@ -203,27 +203,26 @@ std::string HistoryAccess::CustomerOf(const ApiCall& call) const {
                                         : CustomerOf(call.identity.account);
 }
 
-bool HistoryAccess::AskInTurn(const std::string& customer, std::int64_t log_position, Reading read,
-                              Asking ask) {
-  return turns_.Begin(customer,
-                      [this, ask, customer, log_position, read = std::move(read)]() mutable {
-                        AskUntilComplete(customer, log_position, std::move(read), ask);
-                      });
+bool HistoryAccess::AskInTurn(const std::string& customer, std::int64_t log_position,
+                              Reading read) {
+  return turns_.Begin(customer, [this, customer, log_position, read = std::move(read)]() mutable {
+    AskUntilComplete(customer, log_position, std::move(read));
+  });
 }
 
 // The loop asks for the next step, so that queries for later log positions get their turn.
 void HistoryAccess::AskUntilComplete(const std::string& customer, std::int64_t log_position,
-                                     Reading read, Asking ask) {
-  (history_.*ask)(log_position, [this, ask, &trading = trading_, customer, log_position,
-                                 read = std::move(read)](const HistoryView& view) mutable {
+                                     Reading read) {
+  history_.Ask(log_position, [this, &trading = trading_, customer, log_position,
+                              read = std::move(read)](const HistoryView& view) mutable {
     if (Completion complete = read(view)) {
       trading.Post([this, customer, complete = std::move(complete)] {
         turns_.End(customer);
         complete();
       });
     } else {
-      trading.Post([this, ask, customer, log_position, again = std::move(read)]() mutable {
-        AskUntilComplete(customer, log_position, std::move(again), ask);
+      trading.Post([this, customer, log_position, again = std::move(read)]() mutable {
+        AskUntilComplete(customer, log_position, std::move(again));
       });
     }
   });

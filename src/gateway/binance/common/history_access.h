@@ -27,9 +27,6 @@ class HistoryAccess final : public OutcomeRebuilder {
   // History writes, and serves other customers, between the calls.
   using Step = std::function<bool(const HistoryView&)>;
 
-  // History::Ask, or History::AskForOrders if the lookup allows it.
-  using Asking = decltype(&History::Ask);
-
   // Without `keys`, each account counts as a customer.
   HistoryAccess(const GatewayState& state, History& history, IoThread& trading,
                 const KeyStore* keys = nullptr)
@@ -39,8 +36,7 @@ class HistoryAccess final : public OutcomeRebuilder {
   // have seen, and then `then(call, result)` on the loop. If history is incomplete, rejects `call`
   // instead, because a client would mistake a partial list for the whole.
   template <class Lookup, class Then>
-  void Read(const ApiCall& original, Lookup lookup, Then then, Step step = {},
-            Asking ask = &History::Ask) {
+  void Read(const ApiCall& original, Lookup lookup, Then then, Step step = {}) {
     auto read = [call = ApiCall(original), lookup = std::move(lookup), then = std::move(then),
                  step = std::move(step)](const HistoryView& view) mutable -> Completion {
       if (step && step(view) && view.status().ok()) {
@@ -56,7 +52,7 @@ class HistoryAccess final : public OutcomeRebuilder {
         then(call, result);
       };
     };
-    if (!AskInTurn(CustomerOf(original), state_.PositionToRead(), std::move(read), ask)) {
+    if (!AskInTurn(CustomerOf(original), state_.PositionToRead(), std::move(read))) {
       original.Reject(MakeError(ErrorKind::kBusy));
     }
   }
@@ -88,17 +84,14 @@ class HistoryAccess final : public OutcomeRebuilder {
 
   // The same for a lookup that returns an optional order or order list. Empty is kNoSuchOrder.
   template <class Lookup, class Write>
-  void RespondWithOrder(const ApiCall& original, Lookup lookup, Write write,
-                        Asking ask = &History::Ask) {
-    Read(
-        original, std::move(lookup),
-        [write = std::move(write)](const ApiCall& call, const auto& order) {
-          if (!order) {
-            return call.Reject(MakeError(ErrorKind::kNoSuchOrder));
-          }
-          call.SendJson([&](JsonWriter& json) { write(json, *order); });
-        },
-        {}, ask);
+  void RespondWithOrder(const ApiCall& original, Lookup lookup, Write write) {
+    Read(original, std::move(lookup),
+         [write = std::move(write)](const ApiCall& call, const auto& order) {
+           if (!order) {
+             return call.Reject(MakeError(ErrorKind::kNoSuchOrder));
+           }
+           call.SendJson([&](JsonWriter& json) { write(json, *order); });
+         });
   }
 
   void Rebuild(AccountId account, SymbolId symbol, const ReplayedRequest& replayed,
@@ -115,10 +108,9 @@ class HistoryAccess final : public OutcomeRebuilder {
   [[nodiscard]] std::string CustomerOf(AccountId account) const;
   // Runs `read` on the history thread, and its result on the loop. Returns false if the customer
   // has too many reads waiting.
-  [[nodiscard]] bool AskInTurn(const std::string& customer, std::int64_t log_position, Reading read,
-                               Asking ask = &History::Ask);
-  void AskUntilComplete(const std::string& customer, std::int64_t log_position, Reading read,
-                        Asking ask);
+  [[nodiscard]] bool AskInTurn(const std::string& customer, std::int64_t log_position,
+                               Reading read);
+  void AskUntilComplete(const std::string& customer, std::int64_t log_position, Reading read);
 
   const GatewayState& state_;
   History& history_;

@@ -207,7 +207,7 @@ void FuturesOrderEndpoints::OrderStatus(const ApiCall& call, ParameterReader& re
         return order && !order->HasTrigger() && (order->is_open || !only_open) ? order
                                                                                : std::nullopt;
       },
-      FuturesOrderWriter(state_.reference), &History::AskForOrders);
+      FuturesOrderWriter(state_.reference));
 }
 
 void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {

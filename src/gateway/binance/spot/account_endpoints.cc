@@ -100,7 +100,7 @@ void AccountEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader)
             order && !ids.client_order_id.empty() && order->client_order_id != ids.client_order_id;
         return is_other ? std::nullopt : order;
       },
-      OrderWriter(state_.reference), &History::AskForOrders);
+      OrderWriter(state_.reference));
 }
 
 void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {

@@ -203,7 +203,7 @@ void OrderIntake::FindEndedOrder() {
   }
   OrderName name(account_, *DecodeRequestNote(step_.note()));
   name.order_id = step_.order_id;
-  context_.services.history->AskForOrders(lookup_position_, [done, name](const HistoryView& view) {
+  context_.services.history->Ask(lookup_position_, [done, name](const HistoryView& view) {
     done(OrderLookup{.order = FindNamedOrder(view, name), .is_complete = view.status().ok()});
   });
 }

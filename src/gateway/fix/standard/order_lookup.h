@@ -27,7 +27,7 @@ struct OrderName {
   std::string first_id;
 };
 
-// The order as it is now. May run in History::AskForOrders.
+// The order as it is now.
 [[nodiscard]] std::optional<StoredOrder> FindNamedOrder(const HistoryView& view,
                                                         const OrderName& name);
 
