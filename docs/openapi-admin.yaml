@@ -1121,9 +1121,16 @@ paths:
           schema: {type: integer, minimum: 0}
         - name: list
           in: query
-          required: true
-          description: Up to 200 rows from GET /admin/v1/moves, concatenated
+          description: Up to 200 rows from GET /admin/v1/moves, concatenated. Required without `packed`
           schema: {type: string}
+        - name: packed
+          in: query
+          description: 'Rows in the form of src/admin/actions/packed_parts.h, for a node that says `takesPacked`. The audit log omits them'
+          schema: {type: string}
+        - name: count
+          in: query
+          description: The number of packed rows
+          schema: {type: integer, minimum: 1, maximum: 1000}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
@@ -2670,6 +2677,7 @@ components:
         place: {type: string, description: The cursor for the next history rows}
         more: {type: boolean, description: More rows are available}
         process: {type: integer, description: '`after` is valid only within this process'}
+        takesPacked: {type: boolean, description: The node imports packed rows}
     Account:
       type: object
       additionalProperties: false

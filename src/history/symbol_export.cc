@@ -26,7 +26,7 @@ constexpr std::array kTables = {HistoryTable::kAggregateTrades,
                                 HistoryTable::kTrades,
                                 HistoryTable::kPreventedMatches,
                                 HistoryTable::kPreventionsOfOrders};
-constexpr std::size_t kPartsInPage = 147;  // the last row may need a few more
+constexpr std::size_t kPartsInPage = 1'000;  // the last row may need a few more
 constexpr std::size_t kLeavingSymbolOffset = 1;
 constexpr std::size_t kLogPositionOffset = kLeavingSymbolOffset + 4;
 constexpr std::string_view kMarker = "leaving";

@@ -14,7 +14,7 @@ from exchange import wait_until
 from order_flow import OrderFlow
 from standby import read_message
 
-ORDERS_PER_IMPORT = 300  # half of them are on BTCUSDT. They make more rows than the 150 of an import
+ORDERS_PER_IMPORT = 2_000  # half of them are on BTCUSDT. They make more rows than the 1,000 of an import
 
 
 class SlowImports(socketserver.ThreadingTCPServer):

@@ -70,7 +70,8 @@ std::string ParametersJson(const Parameters& parameters) {
   JsonWriter json(text);
   json.BeginObject();
   for (const Parameter& parameter : parameters.all()) {
-    if (!IsAuthParameter(parameter.name)) {
+    // The log has a migration's packed rows. They would only swell the audit log.
+    if (!IsAuthParameter(parameter.name) && parameter.name != "packed") {
       std::string name;
       JsonWriter::AppendQuoted(name, parameter.name);
       json.Raw(name + ":");

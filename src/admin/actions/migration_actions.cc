@@ -1,12 +1,14 @@
 #include "admin/actions/migration_actions.h"
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "admin/actions/packed_parts.h"
 #include "base/hex.h"
 #include "base/strings.h"
 #include "lockstep_sbe/MoveStep.h"
@@ -17,9 +19,7 @@
 namespace lockstep {
 namespace {
 
-// Keeps one action from filling the command ring.
-constexpr std::size_t kMaxPartsPerAction = 200;
-constexpr std::size_t kPartDigits = 2 * kSymbolPartBytes;
+constexpr std::size_t kMaxListedParts = 200;
 
 std::uint64_t ReadNumber(ParameterReader& reader, std::string_view name, bool is_required) {
   const std::string_view text =
@@ -42,6 +42,23 @@ sbe::MoveStep::Value ReadStep(ParameterReader& reader) {
   }
   reader.Fail(ErrorKind::kInvalidParameter, "step");
   return sbe::MoveStep::NONE;
+}
+
+std::vector<SymbolPartBytes> ReadParts(ParameterReader& reader) {
+  if (const auto packed = reader.Optional("packed")) {
+    auto parts = UnpackParts(*packed, ReadNumber(reader, "count", true));
+    if (!parts) {
+      reader.Fail(ErrorKind::kInvalidParameter, "packed");
+    }
+    return std::move(parts).value_or(std::vector<SymbolPartBytes>());
+  }
+  const std::string_view list = reader.Mandatory("list");
+  std::vector<SymbolPartBytes> parts(list.size() / (2 * kSymbolPartBytes));
+  if (parts.size() > kMaxListedParts ||
+      !HexDecode(list, std::as_writable_bytes(std::span(parts)))) {
+    reader.Fail(ErrorKind::kInvalidParameter, "list");
+  }
+  return parts;
 }
 
 // Writes the state after the last command, with the first reject reason of any part.
@@ -82,18 +99,10 @@ AdminAction MakeMigrationImport(const ActionRequest& request, ParameterReader& r
       .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
       .number = ReadNumber(reader, "number", true),
       .copier = static_cast<std::uint32_t>(ReadNumber(reader, "copier", false))};
-  std::string_view list = reader.Mandatory("list");
-  if (list.size() % kPartDigits != 0 || list.size() / kPartDigits > kMaxPartsPerAction) {
-    reader.Fail(ErrorKind::kInvalidParameter, "list");
-    return {};
-  }
+  const std::vector<SymbolPartBytes> parts = ReadParts(reader);
   AdminAction action;
-  for (; !list.empty(); list.remove_prefix(kPartDigits)) {
-    std::array<std::byte, kSymbolPartBytes> part{};
-    if (!HexDecode(list.substr(0, kPartDigits), part)) {
-      reader.Fail(ErrorKind::kInvalidParameter, "list");
-      return {};
-    }
+  action.steps.reserve(parts.size());
+  for (const SymbolPartBytes& part : parts) {
     const RequestId id = StepId(request.id, action.steps.size());
     action.steps.push_back(
         {.command = AdminCommand::ImportPart(import, part, id), .account = request.account});

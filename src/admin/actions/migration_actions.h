@@ -9,8 +9,8 @@ namespace lockstep {
 
 // POST /admin/v1/moves/step: symbolId, number, step, cluster (the other cluster), parts and hash.
 [[nodiscard]] AdminAction MakeMigrationStep(const ActionRequest& request, ParameterReader& reader);
-// POST /admin/v1/moves/import: symbolId, number, list (the concatenated parts, hex-encoded) and
-// copier (identifies the Coordinator that is copying).
+// POST /admin/v1/moves/import: symbolId, number, copier (identifies the Coordinator that is copying),
+// and the parts: either packed and count (packed_parts.h), or list (concatenated, hex-encoded).
 [[nodiscard]] AdminAction MakeMigrationImport(const ActionRequest& request,
                                               ParameterReader& reader);
 

@@ -16,6 +16,7 @@ MigrationState ReadState(const JsonReader& from) {
   from.Take("copier", state.copier);
   from.Take("reason", state.reason);
   from.Take("cluster", state.cluster);
+  from.Take("takesPacked", state.takes_packed);
   return state;
 }
 
@@ -41,6 +42,7 @@ std::string ToJson(const MigrationRows& rows) {
     json.Field("place", rows.place);
     json.Field("more", rows.more);
     json.Field("process", rows.process);
+    json.Field("takesPacked", true);
   });
 }
 

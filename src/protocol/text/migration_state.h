@@ -18,10 +18,11 @@ struct MigrationState {
   std::uint64_t number = 0;
   std::uint64_t hash = 0;
   std::uint32_t parts = 0;
-  std::int64_t copied = 0;   // position in the other cluster's log
-  std::uint32_t copier = 0;  // identifies the process that is copying
-  std::string reason;        // why a part was rejected: a RejectReason name from the schema
-  std::string cluster;       // the other cluster
+  std::int64_t copied = 0;    // position in the other cluster's log
+  std::uint32_t copier = 0;   // identifies the process that is copying
+  std::string reason;         // why a part was rejected: a RejectReason name from the schema
+  std::string cluster;        // the other cluster
+  bool takes_packed = false;  // the node accepts packed parts; only a page of rows says so
 };
 
 // A page of symbol parts, cached request results or history rows.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
 #include <random>
 #include <span>
 #include <utility>
@@ -18,7 +17,6 @@ constexpr std::chrono::milliseconds kInterval{20};
 constexpr int kTicksAfterFailure = 25;
 // Gives edges time to see the migration in the map and subscribe to the target's streams.
 constexpr int kTicksForEdges = 6;
-constexpr std::size_t kMaxRows = 150;  // a node accepts bodies of up to 64 KiB
 
 // The pause lasts about as long as the round before it. So the symbol is always frozen after a
 // short round, and never after a long one. In between, it is frozen when the rounds stop shrinking.
@@ -37,27 +35,12 @@ constexpr std::string_view kFrozen = "FROZEN";
 constexpr std::string_view kComing = "COMING";
 constexpr std::string_view kAway = "AWAY";
 
-bool MigratesWithSymbol(const std::string& row) {
-  MigratedRequest request{};
-  return HexDecode(row, std::as_writable_bytes(std::span(&request, 1))) && MustMigrate(request);
-}
-
-// Whether this is a whole row, or the last piece of one.
-bool EndsRow(const std::string& row) {
-  MigratedHistory piece{};
-  return !HexDecode(row, std::as_writable_bytes(std::span(&piece, 1))) ||
-         piece.kind != MigratedHistory::kKind || piece.is_last != 0;
-}
-
 // Adds the copy's progress to the symbol definition, for the target.
-std::string WithProgress(const std::string& definition, std::int64_t copied, bool is_full_copy) {
-  MigratedSymbol symbol{};
-  if (!HexDecode(definition, std::as_writable_bytes(std::span(&symbol, 1)))) {
-    return definition;  // the target will reject it
-  }
+void AddProgress(SymbolPartBytes& definition, std::int64_t copied, bool is_full_copy) {
+  auto symbol = PartAs<MigratedSymbol>(definition);
   symbol.copied = copied;
   symbol.is_full_copy = is_full_copy ? std::uint8_t{1} : std::uint8_t{0};
-  return HexEncode(BytesOfPart(symbol));
+  std::ranges::copy(BytesOfPart(symbol), definition.begin());
 }
 
 }  // namespace
@@ -96,6 +79,7 @@ void MigrationDriver::Advance() {
 
 // Queries the source's state, then the target's.
 void MigrationDriver::Begin(const ListedMigration& migration, std::uint32_t symbol_id) {
+  senders_.erase(migration.symbol);
   const auto job = std::make_shared<Job>();
   job->migration = migration;
   job->symbol_id = symbol_id;
@@ -187,6 +171,9 @@ void MigrationDriver::Copy(const JobPtr& job) {
     pauses_[job->migration.symbol] = kTicksBetweenPolls;
     return End(job);
   }
+  const auto import = [this, job](RestParameters parts) { Import(job, std::move(parts)); };
+  job->sender =
+      &senders_.try_emplace(job->migration.symbol, job->target.takes_packed, import).first->second;
   job->count = 0;
   job->has_definition = false;
   if (job->is_started && job->source.role == kFrozen) {
@@ -209,16 +196,16 @@ void MigrationDriver::Copy(const JobPtr& job) {
 void MigrationDriver::CopyRest(const JobPtr& job, const Next& next) {
   ReadAll(
       job, "REST", 0,
-      [job](const MigrationRows& rows) {
-        if (!job->has_definition && !rows.rows.empty()) {
+      [job](const MigrationRows& page, std::span<SymbolPartBytes> parts) {
+        if (!job->has_definition && !parts.empty()) {
           job->has_definition = true;
-          job->position = rows.position;
-          job->rows.push_back(WithProgress(rows.rows.front(), job->copied.position, false));
+          job->position = page.position;
+          AddProgress(parts.front(), job->copied.position, false);
+          job->sender->Add(parts.first(1));
           ++job->count;
-          job->last.assign(rows.rows.begin() + 1, rows.rows.end());
-          return;
+          parts = parts.subspan(1);
         }
-        job->last.insert(job->last.end(), rows.rows.begin(), rows.rows.end());
+        job->last.insert(job->last.end(), parts.begin(), parts.end());
       },
       next);
 }
@@ -229,14 +216,18 @@ void MigrationDriver::CopyRequests(const JobPtr& job, std::uint64_t after, const
   parameters.Add("since", static_cast<std::uint64_t>(job->copied.position));
   // The analyzer loses track of the nested lambdas.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
-  Read(job, std::move(parameters), [this, job, next](const MigrationRows& page) {
-    const std::size_t before = job->rows.size();
-    std::ranges::copy_if(page.rows, std::back_inserter(job->rows), MigratesWithSymbol);
-    job->count += job->rows.size() - before;
-    Send(job, kMaxRows, [this, job, next, after = page.after, more = page.more] {
-      more ? CopyRequests(job, after, next) : next();
-    });
-  });
+  Read(job, std::move(parameters),
+       [this, job, next](const MigrationRows& page, std::span<SymbolPartBytes> parts) {
+         for (const SymbolPartBytes& part : parts) {
+           if (MustMigrate(PartAs<MigratedRequest>(part))) {
+             job->sender->Add({&part, 1});
+             ++job->count;
+           }
+         }
+         job->sender->AwaitRoom([this, job, next, after = page.after, more = page.more] {
+           more ? CopyRequests(job, after, next) : next();
+         });
+       });
 }
 
 void MigrationDriver::CopyHistory(const JobPtr& job, const Next& next) {
@@ -245,26 +236,26 @@ void MigrationDriver::CopyHistory(const JobPtr& job, const Next& next) {
   if (const std::string& place = job->copied.place; !place.empty()) {
     parameters.Add("place", place);
   }
-  Read(job, std::move(parameters), [this, job, next](const MigrationRows& page) {
-    if (page.state.role != job->source.role) {
-      return End(job);
-    }
-    job->copied.place = page.place;
-    job->rows.insert(job->rows.end(), page.rows.begin(), page.rows.end());
-    job->count += page.rows.size();
-    // Changes since the start of this round belong to the next round. Otherwise the copy would
-    // never finish on a market that changes faster than it is copied.
-    const bool is_enough = job->source.role != kFrozen && page.position >= job->position;
-    Send(job, kMaxRows, [this, job, next, more = page.more && !is_enough] {
-      more ? CopyHistory(job, next) : next();
-    });
-  });
+  Read(job, std::move(parameters),
+       [this, job, next](const MigrationRows& page, std::span<SymbolPartBytes> parts) {
+         if (page.state.role != job->source.role) {
+           return End(job);
+         }
+         job->copied.place = page.place;
+         job->sender->Add(parts);
+         job->count += parts.size();
+         // Changes since the start of this round belong to the next round. Otherwise the copy would
+         // never finish on a market that changes faster than it is copied.
+         const bool is_enough = job->source.role != kFrozen && page.position >= job->position;
+         job->sender->AwaitRoom([this, job, next, more = page.more && !is_enough] {
+           more ? CopyHistory(job, next) : next();
+         });
+       });
 }
 
 void MigrationDriver::OnCopied(const JobPtr& job) {
-  job->rows.insert(job->rows.end(), job->last.begin(), job->last.end());
-  job->last.clear();
-  Send(job, 0, [this, job] {
+  job->sender->Add(std::exchange(job->last, {}));
+  job->sender->Flush([this, job] {
     CopyProgress& copied = job->copied;
     copied.position = job->position;
     job->is_started = true;
@@ -301,15 +292,18 @@ void MigrationDriver::Open(const JobPtr& job) {
 
 void MigrationDriver::CopyWhole(const JobPtr& job) {
   job->is_whole = true;
-  const auto on_rows = [job](const MigrationRows& rows) {
-    job->rows.insert(job->rows.end(), rows.rows.begin(), rows.rows.end());
+  const auto on_rows = [job](const MigrationRows& /*page*/, std::span<SymbolPartBytes> parts) {
+    job->last.insert(job->last.end(), parts.begin(), parts.end());
   };
   ReadAll(job, "PARTS", 0, on_rows, [this, job, on_rows] {
-    if (!job->rows.empty()) {
-      job->rows.front() = WithProgress(job->rows.front(), job->copied.position, true);
+    if (!job->last.empty()) {
+      AddProgress(job->last.front(), job->copied.position, true);
     }
     // Skip the definition and the filters.
-    ReadAll(job, "REST", 2, on_rows, [this, job] { Send(job, 0, [this, job] { Open(job); }); });
+    ReadAll(job, "REST", 2, on_rows, [this, job] {
+      job->sender->Add(std::exchange(job->last, {}));
+      job->sender->Flush([this, job] { Open(job); });
+    });
   });
 }
 
@@ -318,8 +312,25 @@ void MigrationDriver::Read(const JobPtr& job, RestParameters parameters, const O
   calls_.Send(
       job->migration.from, HttpMethod::kGet, "/admin/v1/moves", std::move(parameters),
       [this, job, on_rows](const std::string& body) {
-        auto rows = ParseMigrationRows(body);
-        rows ? on_rows(std::move(*rows)) : Fail(job, rows.error().message());
+        if (job->has_ended) {
+          return;
+        }
+        const auto page = ParseMigrationRows(body);
+        if (!page) {
+          return Fail(job, page.error().message());
+        }
+        std::vector<SymbolPartBytes> parts;
+        parts.reserve(page->rows.size());
+        for (const std::string& row : page->rows) {
+          if (!HexDecode(row, parts.emplace_back())) {
+            return Fail(job, "an invalid response");
+          }
+        }
+        if (const ListedMigration* const listed = map_.FindMigration(job->migration.symbol);
+            listed != nullptr && listed->is_aborted) {
+          return End(job);  // the next job undoes the copy
+        }
+        on_rows(*page, parts);
       },
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
@@ -328,53 +339,47 @@ void MigrationDriver::ReadAll(const JobPtr& job, std::string_view what, std::uin
                               const OnRows& on_rows, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", what).Add("after", after);
-  Read(job, std::move(parameters), [this, job, what, on_rows, next](const MigrationRows& rows) {
-    on_rows(rows);
-    rows.more ? ReadAll(job, what, rows.after, on_rows, next) : next();
-  });
+  Read(job, std::move(parameters),
+       [this, job, what, on_rows, next](const MigrationRows& page,
+                                        std::span<SymbolPartBytes> parts) {
+         on_rows(page, parts);
+         page.more ? ReadAll(job, what, page.after, on_rows, next) : next();
+       });
 }
 
-void MigrationDriver::Send(const JobPtr& job, std::size_t max_left, const Next& next) {
-  if (job->has_ended) {
-    return;
-  }
-  if (const ListedMigration* const listed = map_.FindMigration(job->migration.symbol);
-      listed != nullptr && listed->is_aborted) {
-    return End(job);  // the next job undoes the copy
-  }
-  if (job->rows.size() <= max_left) {
-    return next();
-  }
-  std::size_t count = std::min(kMaxRows, job->rows.size());
-  while (count > 1 && !EndsRow(job->rows[count - 1])) {
-    --count;  // the pieces of a row must stay together
-  }
-  std::string list;
-  for (std::size_t i = 0; i < count; ++i) {
-    list += job->rows[i];
-  }
-  job->rows.erase(job->rows.begin(), job->rows.begin() + static_cast<std::ptrdiff_t>(count));
-  RestParameters parameters;
+void MigrationDriver::Import(const JobPtr& job, RestParameters parameters) {
   parameters.Add("symbolId", std::uint64_t{job->symbol_id}).Add("number", job->migration.number);
-  parameters.Add("copier", std::uint64_t{copier_}).Add("list", list);
+  parameters.Add("copier", std::uint64_t{copier_});
+  const auto go_on = [this, job] {
+    const bool had_ended = job->has_ended;
+    job->sender->OnResponse();
+    if (had_ended) {
+      in_progress_.erase(job->migration.symbol);
+    }
+  };
   calls_.Send(
       job->migration.to, HttpMethod::kPost, "/admin/v1/moves/import", std::move(parameters),
-      [this, job, max_left, next](const std::string& body) {
+      [this, job, go_on](const std::string& body) {
         const auto state = ParseMigrationState(body);
         if (state && state->reason == "SYMBOL_MOVES") {
           // Or the symbol is already open on the target.
-          return Fail(job, "another Coordinator is copying the symbol");
-        }
-        if (!state || (!state->reason.empty() && state->reason != "NONE")) {
+          Fail(job, "another Coordinator is copying the symbol");
+        } else if (!state || (!state->reason.empty() && state->reason != "NONE")) {
           // The target would reject a retry too.
-          return Abort(job, state ? state->reason : "an invalid response");
+          Abort(job, state ? state->reason : "an invalid response");
         }
-        Send(job, max_left, next);
+        go_on();
       },
-      [this, job](const std::string& reason) { Fail(job, reason); });
+      [this, job, go_on](const std::string& reason) {
+        Fail(job, reason);
+        go_on();
+      });
 }
 
 void MigrationDriver::Abort(const JobPtr& job, const std::string& reason) {
+  if (job->sender != nullptr) {
+    job->sender->Stop();
+  }
   Change(job, [migration = job->migration, reason](PartitionMap& map) {
     return AbortMigration(map, migration.symbol,
                           "cluster " + migration.to + " rejected the symbol: " + reason);
@@ -423,7 +428,12 @@ void MigrationDriver::End(const JobPtr& job) {
   if (std::exchange(job->has_ended, true)) {
     return;
   }
-  in_progress_.erase(job->migration.symbol);
+  if (job->sender != nullptr) {
+    job->sender->Stop();
+  }
+  if (job->sender == nullptr || !job->sender->is_in_flight()) {
+    in_progress_.erase(job->migration.symbol);
+  }
   stall_reasons_.erase(job->migration.symbol);
 }
 

@@ -16,6 +16,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +26,7 @@
 #include "protocol/text/migration_state.h"
 #include "services/coordinator/map/map_keeper.h"
 #include "services/coordinator/operator_calls.h"
+#include "services/coordinator/part_sender.h"
 #include "services/coordinator/terms_driver.h"
 
 namespace lockstep {
@@ -51,16 +53,16 @@ class MigrationDriver {
     ListedMigration migration;
     std::uint32_t symbol_id = 0;
     CopyProgress copied;
-    MigrationState source;          // the state in the source's log
-    MigrationState target;          // the state in the target's log
-    std::vector<std::string> rows;  // to send to the target
-    std::vector<std::string> last;  // to send after all other rows
-    std::size_t count = 0;          // rows copied in this round
-    std::int64_t position = 0;      // the source's log position when the round started
-    bool has_definition = false;    // the rows include the symbol definition
-    bool is_started = false;        // the target has the symbol
-    bool is_whole = false;          // all parts were copied while the symbol was frozen
-    bool has_ended = false;         // its other queries may still be in flight
+    MigrationState source;              // the state in the source's log
+    MigrationState target;              // the state in the target's log
+    PartSender* sender = nullptr;       // from the start of the copy until the next job
+    std::vector<SymbolPartBytes> last;  // to send after all other parts
+    std::size_t count = 0;              // rows copied in this round
+    std::int64_t position = 0;          // the source's log position when the round started
+    bool has_definition = false;        // the rows include the symbol definition
+    bool is_started = false;            // the target has the symbol
+    bool is_whole = false;              // all parts were copied while the symbol was frozen
+    bool has_ended = false;             // its other queries may still be in flight
   };
   using JobPtr = std::shared_ptr<Job>;
   using Next = std::function<void()>;
@@ -89,20 +91,22 @@ class MigrationDriver {
   // Whether another Coordinator is copying the symbol and making progress.
   [[nodiscard]] bool IsAnotherCopierActive(const JobPtr& job);
 
-  using OnRows = std::function<void(MigrationRows)>;
+  // `parts` are the decoded rows of the page.
+  using OnRows = std::function<void(const MigrationRows& page, std::span<SymbolPartBytes> parts)>;
   // Reads one page of rows from the source.
   void Read(const JobPtr& job, RestParameters parameters, const OnRows& on_rows);
   // Reads all rows of one kind.
   void ReadAll(const JobPtr& job, std::string_view what, std::uint64_t after, const OnRows& on_rows,
                const Next& next);
-  // Sends rows to the target in full-size requests, until at most `max_left` remain.
-  void Send(const JobPtr& job, std::size_t max_left, const Next& next);
+  // Sends one request of the job's PartSender to the target.
+  void Import(const JobPtr& job, RestParameters parameters);
 
   void RunStep(const JobPtr& job, const std::string& cluster, std::string_view step,
                const Next& next);
   void Change(const JobPtr& job, MapKeeper::Change change);
   void Abort(const JobPtr& job, const std::string& reason);
-  // Ends the step, successful or not. The next step starts soon.
+  // Ends the step, successful or not. The next step starts soon after the last import has ended, so
+  // that older rows cannot follow its rows.
   void End(const JobPtr& job);
   // Ends the step and backs off for half a second, after a cluster timed out or rejected it.
   void Fail(const JobPtr& job, const std::string& reason);
@@ -114,6 +118,7 @@ class MigrationDriver {
   std::set<std::string> in_progress_;  // symbols
   std::map<std::string, int> pauses_;  // by symbol: ticks left to wait
   std::map<std::string, OtherCopier> other_copiers_;
+  std::map<std::string, PartSender> senders_;         // by symbol
   std::map<std::string, std::string> stall_reasons_;  // by symbol: why it is stalled
   const std::uint32_t copier_;                        // identifies this process
 };
