@@ -1,7 +1,9 @@
 """Compares docs/openapi-admin.yaml with the running exchange: every operation with every parameter,
 and every response with its schema."""
 
+import base64
 import json
+import struct
 
 import pytest
 from documents import OPENAPI_ADMIN, check, open_objects, operations, resolve, validator
@@ -147,7 +149,11 @@ def walk_migrations(call):
     rows = call("GET", "moves", symbolId=7, what="PARTS")["rows"]
     assert frozen["role"] == "FROZEN" and frozen["parts"] == len(rows)
     assert step(1, "EXPORT_DONE")["role"] == "AWAY"
-    assert call("POST", "moves/import", symbolId=7, number=2, copier=1, list="".join(rows))["role"] == "COMING"
+    assert call("POST", "moves/import", symbolId=7, number=2, copier=1, list=rows[0])["role"] == "COMING"
+    every_word = struct.pack("<IQ", 160, 2**40 - 1)
+    packed = base64.urlsafe_b64encode(b"".join(every_word + bytes.fromhex(row) for row in rows[1:])).decode().rstrip("=")
+    call("POST", "moves/import", 400, symbolId=7, number=2, copier=1, packed=packed, count=len(rows))
+    assert call("POST", "moves/import", symbolId=7, number=2, copier=1, packed=packed, count=len(rows) - 1)["role"] == "COMING"
     assert step(2, "OPEN_IMPORTED", parts=frozen["parts"], hash=frozen["hash"])["role"] == "OPEN"
 
 

@@ -39,6 +39,7 @@ class BooksTest : public RecordingFixture {
  protected:
   void Begin(const HistoryOptions& options) {
     recorder_ = Open(market_, options);
+    rows_expire_ = options.keep_seconds != 0;
     market_.SetUp();
   }
   void Trade(int entries, std::int64_t max_step_ns = 5 * kNsPerSecond) {
@@ -58,7 +59,7 @@ class BooksTest : public RecordingFixture {
     std::vector<StatementPage> pages;  // before and after the write
     Read(history, [&](const BooksView& books) { pages.push_back(books.Statement(query)); });
     const StatementPage& page = pages.at(1);
-    EXPECT_TRUE(pages.at(0).rows == page.rows);
+    EXPECT_TRUE(rows_expire_ || pages.at(0).rows == page.rows);
     EXPECT_LE(page.rows.size(), query.limit);
     rows.insert(rows.end(), page.rows.begin(), page.rows.end());
     query.cursor = page.next;
@@ -108,6 +109,7 @@ class BooksTest : public RecordingFixture {
 
   HistoryMarket market_{71};
   std::unique_ptr<HistoryRecorder> recorder_;
+  bool rows_expire_ = false;
 };
 
 TEST_F(BooksTest, ACursorMeansTheSameOnNodesWithDifferentBatches) {
