@@ -233,7 +233,8 @@ bool AdminExecutor::SendSteps(ActionInFlight& action) {
     ActionStep& step = action.action.steps[action.sent];
     const auto written = parts_.in_flight.Send(action, [&] {
       return parts_.ingress.SubmitCommand(
-          step.command.bytes(), {.session = session_, .account = step.account, .is_operator = true},
+          step.command.bytes(),
+          {.session = session_, .account = step.account, .flags = step.flags, .is_operator = true},
           action.received_ns);
     });
     if (written == CommandsInFlight::Written::kRingFull) {

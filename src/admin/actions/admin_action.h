@@ -50,7 +50,8 @@ struct StepOutcome {
 
 struct ActionStep {
   AdminCommand command;
-  AccountId account;  // on whose behalf the command is sent
+  AccountId account;        // on whose behalf the command is sent
+  std::uint16_t flags = 0;  // of the command's header
 };
 
 struct AdminAction {

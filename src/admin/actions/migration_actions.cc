@@ -103,9 +103,15 @@ AdminAction MakeMigrationImport(const ActionRequest& request, ParameterReader& r
   AdminAction action;
   action.steps.reserve(parts.size());
   for (const SymbolPartBytes& part : parts) {
-    const RequestId id = StepId(request.id, action.steps.size());
-    action.steps.push_back(
-        {.command = AdminCommand::ImportPart(import, part, id), .account = request.account});
+    RequestId id = StepId(request.id, action.steps.size());
+    // Past rows and results are safe to repeat, and millions of remembered ones would leave the
+    // customers no room. With this flag, the engine remembers nothing and responds with a high of 0.
+    const SymbolPartKind kind = KindOfPart(part);
+    const bool is_repeatable = kind == SymbolPartKind::kHistory || kind == SymbolPartKind::kRequest;
+    id.high = is_repeatable ? 0 : id.high;
+    action.steps.push_back({.command = AdminCommand::ImportPart(import, part, id),
+                            .account = request.account,
+                            .flags = is_repeatable ? kCommandHasWaited : std::uint16_t{0}});
   }
   action.what = "symbol " + std::to_string(import.symbol);
   action.write_response = WriteFinalState;
