@@ -14,7 +14,7 @@
 namespace lockstep {
 
 // The highest rules number that this release knows.
-inline constexpr std::uint32_t kNewestRules = 9;
+inline constexpr std::uint32_t kNewestRules = 10;
 
 // Rules 0 are those of commit 7efe502.
 
@@ -125,5 +125,12 @@ inline constexpr std::uint32_t kRulesOfFundedSessions = 9;
 inline constexpr std::uint32_t kRulesOfListingChanges = 9;
 // ApproveOpening, CreditOpening and SetDepositCutoff.
 inline constexpr std::uint32_t kRulesOfOpeningBalances = 9;
+
+// History keeps orders in groups and segments, which an older release cannot read.
+inline constexpr std::uint32_t kRulesOfOrderGroups = 10;
+// An entry may span several datagrams. An older release cannot tell whether such an entry is torn.
+inline constexpr std::uint32_t kRulesOfLargeEntries = 10;
+// A migration's imports stay within their sender's share of the request table.
+inline constexpr std::uint32_t kRulesOfRepeatableImports = 10;
 
 }  // namespace lockstep

@@ -2,6 +2,7 @@
 
 #include "engine/commands/command_decoder.h"
 #include "protocol/commands.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -35,6 +36,9 @@ RequestPriority PriorityOf(const EngineState& state, const PerpetualMarkets& per
     case sbe::TransferDone::sbeTemplateId():
     case sbe::TransferBack::sbeTemplateId():
       return RequestPriority::kRepeatable;
+    case sbe::ImportChunk::sbeTemplateId():
+      return state.rules() >= kRulesOfRepeatableImports ? RequestPriority::kRepeatable
+                                                        : RequestPriority::kOperator;
     case sbe::AdvanceWithdrawal::sbeTemplateId():
       return Decode<sbe::AdvanceWithdrawal>(command).stateRaw() == sbe::PaymentState::CANCELED
                  ? RequestPriority::kRepeatable
