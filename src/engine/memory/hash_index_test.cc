@@ -1,7 +1,10 @@
 #include "engine/memory/hash_index.h"
 
 #include <gtest/gtest.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <random>
@@ -45,6 +48,25 @@ class HashIndexTest : public testing::Test {
 
 using Indexes = testing::Types<HashIndex, ScatteredIndex<>, ScatteredIndex<4>>;
 TYPED_TEST_SUITE(HashIndexTest, Indexes);
+
+// The system may need a millisecond for each megabyte, and the market stands meanwhile.
+TEST(ScatteredIndexTest, AGrowthTakesItsMemoryALittleAtATime) {
+  constexpr std::uint32_t kSlots = 2'200'000;
+  Arena arena(ScatteredIndex<>::ArenaBytes(2 * kSlots), false);
+  ScatteredIndex<> index(arena, 2 * kSlots);
+  const auto page_bytes = static_cast<std::size_t>(getpagesize());
+  std::vector<unsigned char> pages(arena.bytes().size() / page_bytes + 1);
+  std::size_t resident_bytes = 0;
+  for (std::uint32_t slot = 1; slot <= kSlots; ++slot) {
+    index.Insert(static_cast<std::uint32_t>(Mix(0, slot, 0)), slot);
+    if (slot % 10'000 == 0) {
+      ASSERT_EQ(mincore(arena.bytes().data(), arena.bytes().size(), pages.data()), 0);
+      const auto now = page_bytes * static_cast<std::size_t>(std::ranges::count(pages, 1));
+      ASSERT_LE(now, std::exchange(resident_bytes, now) + (std::size_t{8} << 20U)) << slot;
+    }
+  }
+  EXPECT_GT(resident_bytes, std::size_t{64} << 20U);
+}
 
 TYPED_TEST(HashIndexTest, FindsAllKeysDuringAndAfterGrowth) {
   for (std::uint32_t slot = 1; slot <= kMaxSlots; ++slot) {
