@@ -61,7 +61,7 @@ class Market {
   }
 
   [[nodiscard]] std::size_t open_orders() const {
-    return router_.FindBook(SymbolId(1))->orders().size();
+    return router_.FindBook(SymbolId(1))->SortedOrders().size();
   }
 
  private:

@@ -1,18 +1,16 @@
 #include "history/batch_reader.h"
 
-#include <cstddef>
-#include <ranges>
-#include <string>
-#include <utility>
-
+#include "base/assert.h"
 #include "history/records/history_records.h"
 
 namespace lockstep {
 
 void BatchReader::Clear() {
   rows_.clear();
-  newest_.clear();
-  older_.clear();
+  changed_.clear();
+  for (RowChains* const chains : {&uncopied_rows_, &uncopied_states_, &unlisted_states_}) {
+    chains->Clear();
+  }
   was_read_ = false;
 }
 
@@ -25,43 +23,46 @@ const UnwrittenRows::Rows& BatchReader::Covering(const HistoryKey& prefix) {
   } else if (table == kLedger || table == kBookTotals) {
     ledger_.Finish(batch_);
   }
-  ChainNewRows();
-  CopyRows(prefix);
-  if (table == kOrders) {
-    CopyChangedOrders(AccountId(KeyNumber64(prefix.view(), 1)));
-  }
-  return rows_;
-}
-
-void BatchReader::ChainNewRows() {
-  newest_.resize(batch_.series_count());
-  for (std::size_t row = older_.size(); row < batch_.size(); ++row) {
-    older_.push_back(
-        std::exchange(newest_[batch_.SeriesOfRow(row)], static_cast<std::uint32_t>(row + 1)));
-  }
-}
-
-void BatchReader::CopyRows(const HistoryKey& prefix) {
-  std::vector<std::uint32_t> newest_first;
-  for (const std::uint32_t series : batch_.SeriesWith(prefix)) {
-    for (auto link = std::exchange(newest_[series], 0); link != 0; link = older_[link - 1]) {
-      newest_first.push_back(link - 1);
-    }
-  }
-  for (const std::uint32_t index : std::views::reverse(newest_first)) {
+  for (const std::uint32_t index : uncopied_rows_.Take(prefix)) {
     if (const RowBatch::Row row = batch_[index]; !row.is_deletion) {
       rows_[std::string(row.key)] = row.value;
     }
   }
+  if (table == kOrders) {  // the states are newer than the batch's orders
+    for (const std::uint32_t index : uncopied_states_.Take(prefix)) {
+      const ChangedOrder order = OrderFold::ChangeOf(orders_.states()[index]);
+      rows_[std::string(order.key)] = order.record;
+    }
+  }
+  return rows_;
 }
 
-void BatchReader::CopyChangedOrders(AccountId account) {
-  for (const StoredOrder* const order : orders_.TakeUnseen(account)) {
-    const HistoryKey key =
-        HistoryKey::OfOrder(HistoryTable::kOrders, account, order->symbol, order->order_id);
-    CopyRows(key);  // they are older
-    EncodeOrder(*order, rows_[std::string(key.view())]);
+std::vector<StoredOrder> BatchReader::Changed(AccountId account, std::optional<SymbolId> symbol) {
+  was_read_ = true;
+  HistoryKey prefix = HistoryKey(HistoryTable::kOrders).Put64(account.value());
+  if (symbol) {
+    prefix.Put32(symbol->value());
   }
+  for (const std::uint32_t index : unlisted_states_.Take(prefix)) {
+    const ChangedOrder order = OrderFold::ChangeOf(orders_.states()[index]);
+    if (order.is_open || !order.is_new) {
+      changed_[std::string(order.key)] = index;
+    } else {
+      changed_.erase(std::string(order.key));
+    }
+  }
+  std::vector<StoredOrder> orders;
+  for (auto own = changed_.lower_bound(prefix.view());
+       own != changed_.end() && own->first.starts_with(prefix.view()); ++own) {
+    const ChangedOrder change = OrderFold::ChangeOf(orders_.states()[own->second]);
+    StoredOrder& order = orders.emplace_back();
+    order.account = account;
+    order.symbol = SymbolId(KeyNumber32(change.key, 1 + 8));
+    order.order_id = change.id;
+    const Status decoded = DecodeOrder(change.record, order);
+    LOCKSTEP_ASSERT(decoded.ok());  // the fold has just encoded it
+  }
+  return orders;
 }
 
 }  // namespace lockstep

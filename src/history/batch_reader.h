@@ -6,7 +6,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "history/folds/ledger_fold.h"
@@ -14,6 +17,7 @@
 #include "history/folds/trade_fold.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"
+#include "history/store/row_chains.h"
 #include "history/store/unwritten_rows.h"
 
 namespace lockstep {
@@ -21,33 +25,28 @@ namespace lockstep {
 class BatchReader final : public UnwrittenRows {
  public:
   // The arguments must outlive this object. The batch must stay unsorted until Clear.
-  BatchReader(RowBatch& batch, OrderFold& orders, TradeFold& trades, LedgerFold& ledger)
+  BatchReader(RowBatch& batch, const OrderFold& orders, TradeFold& trades, LedgerFold& ledger)
       : batch_(batch), orders_(orders), trades_(trades), ledger_(ledger) {}
 
-  // Call when the batch is cleared.
+  // Call when the batch is cleared, or the orders are finished.
   void Clear();
   [[nodiscard]] bool was_read() const { return was_read_; }
 
   [[nodiscard]] const Rows& Covering(const HistoryKey& prefix) override;
   [[nodiscard]] std::vector<StoredOrder> Changed(AccountId account,
-                                                 std::optional<SymbolId> symbol) override {
-    was_read_ = true;
-    return orders_.ChangedOf(account, symbol);
-  }
+                                                 std::optional<SymbolId> symbol) override;
 
  private:
-  void ChainNewRows();
-  void CopyRows(const HistoryKey& prefix);
-  void CopyChangedOrders(AccountId account);
-
   RowBatch& batch_;
-  OrderFold& orders_;
+  const OrderFold& orders_;
   TradeFold& trades_;
   LedgerFold& ledger_;
   Rows rows_;
-  // The rows of a series that rows_ lacks are a chain, newest first. A link is a row's index + 1.
-  std::vector<std::uint32_t> newest_;  // by series
-  std::vector<std::uint32_t> older_;   // by row
+  RowChains uncopied_rows_{batch_};
+  RowChains uncopied_states_{orders_.states()};
+  // By key, the index of the last state of each order that Changed must return.
+  std::map<std::string, std::uint32_t, std::less<>> changed_;
+  RowChains unlisted_states_{orders_.states()};
   bool was_read_ = false;
 };
 

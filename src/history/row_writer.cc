@@ -35,6 +35,7 @@
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {
@@ -108,6 +109,7 @@ Status RowWriter::Load() {
   Status loaded = completeness_.Load(store_);
   loaded = loaded.ok() ? RepairTrailingStops(store_, stored_position_) : loaded;
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
+  loaded = loaded.ok() ? orders_.Load(store_) : loaded;
   loaded = loaded.ok() ? ledger_.Load(store_) : loaded;
   loaded = loaded.ok() ? imports_.Load() : loaded;
   return loaded.ok() ? exports_.Load() : loaded;
@@ -230,6 +232,9 @@ Status RowWriter::OnMigrationReport(std::span<const std::byte> event) {
   auto report = Decode<sbe::MoveReport>(event);
   const SymbolId symbol(report.symbol());
   FinishOrders();  // a symbol that leaves takes all its open orders along
+  if (report.role() != sbe::SymbolRole::OPEN) {
+    orders_.Ungroup(symbol, rows_);  // a migration follows single rows
+  }
   switch (report.role()) {
     case sbe::SymbolRole::OPEN: {
       const std::size_t rows_before = rows_.size();
@@ -297,8 +302,11 @@ UnwrittenRows* RowWriter::ReadUnwritten() {
 }
 
 void RowWriter::FinishOrders() {
-  is_open_ahead_ = is_open_ahead_ || orders_.changed() != 0;
-  orders_.Finish(rows_);
+  is_open_ahead_ = is_open_ahead_ || !orders_.states().empty();
+  const bool has_groups = rules_ && rules_() >= kRulesOfOrderGroups;
+  grouped_orders_ += orders_.Finish(
+      [&](SymbolId symbol) { return has_groups && !exports_.Contains(symbol); }, rows_);
+  unwritten_.Clear();
 }
 
 void RowWriter::FinishBatch() {
@@ -314,7 +322,7 @@ void RowWriter::FinishBatch() {
   if (exports_.ListChanges(folded_position_, rows_)) {
     rows_.Sort();
   }
-  finished_rows_ = rows_.size();
+  finished_rows_ = rows_.size() + grouped_orders_;
   if (rules_ && rules_() >= kRulesOfBlocks) {
     rows_.Pack();
   }
@@ -325,9 +333,10 @@ Status RowWriter::WritePending() {
   if (!batch_finished_) {
     FinishBatch();
   }
-  const bool as_file = rows_.size() >= rows_per_file_ / kFileFraction;
-  LOCKSTEP_RETURN_IF_ERROR(as_file ? store_.WriteFile(rows_) : store_.Write(rows_));
+  const bool as_file = rows_.size() + grouped_orders_ >= rows_per_file_ / kFileFraction;
+  LOCKSTEP_RETURN_IF_ERROR(as_file ? store_.WriteFile(rows_, folded_ns_) : store_.Write(rows_));
   rows_stored_ += finished_rows_;
+  grouped_orders_ = 0;
   rows_.Clear();
   unwritten_.Clear();
   batch_finished_ = false;

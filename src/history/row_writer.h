@@ -100,8 +100,10 @@ class RowWriter {
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
 
  private:
-  // A changed order usually gives two rows.
-  [[nodiscard]] std::size_t ExpectedRows() const { return rows_.size() + 2 * orders_.changed(); }
+  // An order usually has two states, of which one is stored.
+  [[nodiscard]] std::size_t ExpectedRows() const {
+    return rows_.size() + orders_.states().size() / 2;
+  }
   [[nodiscard]] Status OnReport(std::span<const std::byte> event);
   [[nodiscard]] Status OnMigrationReport(std::span<const std::byte> event);
   void OnDefinition(std::span<const std::byte> event);
@@ -134,9 +136,10 @@ class RowWriter {
 
   RowBatch rows_;
   BatchReader unwritten_{rows_, orders_, trades_, ledger_};
-  std::size_t finished_rows_ = 0;  // size of the finished batch before packing
-  bool batch_finished_ = false;    // the batch is complete, but the disk has not accepted it yet
-  bool is_open_ahead_ = false;     // open_ already includes rows_, which are not in the store yet
+  std::size_t finished_rows_ = 0;   // size of the finished batch before packing
+  std::size_t grouped_orders_ = 0;  // closed orders in the batch's groups
+  bool batch_finished_ = false;     // the batch is complete, but the disk has not accepted it yet
+  bool is_open_ahead_ = false;      // open_ already includes rows_, which are not in the store yet
   bool in_entry_ = false;
   std::int64_t folded_position_ = 0;  // log position of the newest processed entry
   std::int64_t folded_ns_ = 0;        // engine time of that entry

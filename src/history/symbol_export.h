@@ -34,6 +34,7 @@ class SymbolExport {
   void Begin(SymbolId symbol, std::int64_t log_position, RowBatch& rows);
   // The migration has finished or was aborted.
   [[nodiscard]] Status End(SymbolId symbol, RowBatch& rows);
+  [[nodiscard]] bool Contains(SymbolId symbol) const { return exports_.contains(symbol); }
   [[nodiscard]] bool Any() const { return !exports_.empty(); }
   // Adds the changes among `rows` to the change list, under the batch's log position. Returns false
   // if there were none.

@@ -9,9 +9,9 @@ from exchange import LOCKSTEP
 
 
 class OrderFlow:
-    def __init__(self, clusters, account, orders):
-        keys = clusters.keys[account]
-        self.process = subprocess.Popen([pathlib.Path(LOCKSTEP).with_name("sdk_order_flow"), f"http://{clusters.coordinator}", keys["apiKey"], keys["apiSecret"],
+    def __init__(self, clusters, account, orders, binary_address=None):
+        keys, address = clusters.keys[account], binary_address or f"http://{clusters.coordinator}"
+        self.process = subprocess.Popen([pathlib.Path(LOCKSTEP).with_name("sdk_order_flow"), address, keys["apiKey"], keys["apiSecret"],
                                          str(orders)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.responses, self.failures = 0, collections.Counter()
         self.reader = threading.Thread(target=self._read, daemon=True)

@@ -1,7 +1,7 @@
 """Bots with countdowns, listenKeys, streams, FIX sessions and retries keep running while a release is upgraded under them.
 No order or fill may be lost or doubled.
 
-LOCKSTEP_UPGRADE_ROLLBACKS adds a cluster of a78fe3f, and rolls each cluster back that many times before the final upgrade."""
+LOCKSTEP_UPGRADE_ROLLBACKS adds the later releases, and rolls each cluster back that many times before the final upgrade."""
 
 import contextlib
 import json
@@ -28,7 +28,7 @@ from test_upgrade import TIMEOUT_SETTINGS, unpack
 from test_upgrade_to_solvency import RetryingFeeds
 from upgrade_bots import FUTURES, PRICE, SPOT, Bot, FixTrader, Heartbeat, KeepAlive, Listener, RetryingRest, Row, Trader
 
-RULES = {"7f5ade4": 7, "a78fe3f": 8}
+RULES = {"7f5ade4": 7, "a78fe3f": 8, "75be805": 9}
 RULES_OF_FIX = RULES_OF_STORED_MODIFICATIONS = RULES_OF_CONTRACT_COUNTDOWNS = 8
 ROLLBACKS = int(os.environ.get("LOCKSTEP_UPGRADE_ROLLBACKS", 0))
 SEED = int(os.environ.get("LOCKSTEP_SEED", 1))
@@ -239,7 +239,7 @@ def machine(tmp_path: pathlib.Path, monkeypatch: pytest.MonkeyPatch) -> Sleeping
 
 CASES = [("7f5ade4", Standalone), ("a78fe3f", Standalone), ("7f5ade4", ThreeNodes)]
 if "LOCKSTEP_UPGRADE_ROLLBACKS" in os.environ:
-    CASES.append(("a78fe3f", ThreeNodes))
+    CASES += [("a78fe3f", ThreeNodes), ("75be805", Standalone), ("75be805", ThreeNodes)]
 
 
 @pytest.mark.parametrize(("release", "kind"), CASES)

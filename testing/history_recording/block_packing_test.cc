@@ -9,6 +9,7 @@
 #include <random>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "history/api/books.h"
@@ -16,6 +17,7 @@
 #include "history/history_recorder.h"
 #include "history/store/history_cursor.h"
 #include "history/store/keys.h"
+#include "history/store/open_order_index.h"
 #include "history/store/store.h"
 #include "lockstep_sbe/OrderType.h"
 #include "protocol/rules.h"
@@ -46,17 +48,22 @@ class HistoryPackingTest : public RecordingFixture,
   struct Contents {
     std::map<std::string, std::string> rows;  // without those that count the writes
     std::vector<LedgerRow> ledger;            // decoded, because chunks end with their batch
+    std::vector<std::pair<SymbolId, OrderId>> open;
     std::size_t blocks = 0;
+    std::size_t groups = 0;  // their blocks
+    std::size_t segment_files = 0;
   };
 
   // Records the entries in batches of random sizes, with a restart after some of them. The rules
-  // that history sees change to the newest at the entry `upgrade`.
-  Contents Record(const HistoryMarket& source, const std::string& name, std::size_t upgrade) {
+  // that history sees change from `rules` to the newest at the entry `upgrade`.
+  Contents Record(const HistoryMarket& source, const std::string& name, std::uint32_t rules,
+                  std::size_t upgrade) {
     HistoryOptions options = Options();
+    options.rows_per_file = 2'000;  // about half of the batches
     options.directory = directory() + "/" + name;
     std::span<const LoggedEntry> rest = source.entries();
     for (std::size_t done = 0; !rest.empty();) {
-      options.rules = [is_new = done >= upgrade] { return is_new ? kNewestRules : kRulesOfEquity; };
+      options.rules = [now = done >= upgrade ? kNewestRules : rules] { return now; };
       HistoryMarket market(1);
       const auto recorder = Open(market, options);
       market.Replay(std::span(source.entries()).first(done));
@@ -77,11 +84,17 @@ class HistoryPackingTest : public RecordingFixture,
     Contents contents;
     const auto store = HistoryStore::Open(path);
     EXPECT_TRUE(store);
-    for (char letter = 'A'; store && letter <= '|'; ++letter) {
+    OpenOrderIndex open;
+    EXPECT_TRUE(store && open.Load(**store).ok());
+    contents.open = open.All();
+    for (char letter = '#'; store && letter <= '|'; ++letter) {
       HistoryCursor cursor(**store, HistoryKey(static_cast<HistoryTable>(letter)));
-      for (bool more = letter != 'm' && cursor.SeekToFirst(); more; more = cursor.Next()) {
-        if (letter <= 'Z') {
-          ++contents.blocks;
+      for (bool more = letter != 'm' && letter != 'p' && cursor.SeekToFirst(); more;
+           more = cursor.Next()) {
+        if (letter < 'a') {
+          ++(letter == '#'   ? contents.segment_files
+             : letter <= 'Z' ? contents.blocks
+                             : contents.groups);
         } else if (letter == 'z') {
           std::vector<LedgerRow> rows;
           EXPECT_TRUE(DecodeLedgerChunk(KeyNumber64(cursor.key(), 1), cursor.value(), rows).ok());
@@ -112,15 +125,23 @@ TEST_P(HistoryPackingTest, StoresTheSameRowsAsWithoutBlocks) {
   }
   ASSERT_GT(filled_stops, 10U);
 
-  const Contents single = Record(market, "single", SIZE_MAX);
-  const Contents packed = Record(market, "packed", 0);
-  const Contents upgraded = Record(market, "upgraded", 1);
-  EXPECT_EQ(single.blocks, 0U);
+  const Contents single = Record(market, "single", kRulesOfEquity, SIZE_MAX);
+  const Contents packed = Record(market, "packed", kRulesOfOrderGroups - 1, SIZE_MAX);
+  const Contents grouped = Record(market, "grouped", kNewestRules, 0);
+  const Contents from_single = Record(market, "from single", kRulesOfEquity, 1);
+  const Contents from_packed = Record(market, "from packed", kRulesOfOrderGroups - 1, 1);
+  EXPECT_EQ(single.blocks + single.groups + single.segment_files, 0U);
   EXPECT_GT(packed.blocks, 100U);
-  EXPECT_GT(upgraded.blocks, 50U);
-  EXPECT_TRUE(packed.rows == single.rows);
-  EXPECT_TRUE(upgraded.rows == single.rows);
-  EXPECT_TRUE(packed.ledger == single.ledger);
+  EXPECT_EQ(packed.groups + packed.segment_files, 0U);
+  for (const Contents* const contents : {&grouped, &from_single, &from_packed}) {
+    EXPECT_GT(contents->groups, 50U);
+    EXPECT_GT(contents->segment_files, 0U);
+  }
+  for (const Contents* const contents : {&packed, &grouped, &from_single, &from_packed}) {
+    EXPECT_TRUE(contents->rows == single.rows);
+    EXPECT_TRUE(contents->ledger == single.ledger);
+    EXPECT_EQ(contents->open, single.open);
+  }
   EXPECT_THAT(Warnings(), ::testing::IsEmpty());
 }
 

@@ -1,15 +1,12 @@
 #include "history/blocks/block_cursor.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace lockstep {
 
 // A block that holds rows with the prefix may have a later key, but it is in the same series.
 BlockCursor::BlockCursor(rocksdb::DB& database, std::string_view prefix, std::string_view series)
-    : prefix_(prefix),
-      end_(KeyAfterPrefix(prefix)),
-      blocks_(database, BlockKeyOf(prefix), KeyAfterPrefix(BlockKeyOf(series))) {}
+    : prefix_(prefix), blocks_(database, BlockKeyOf(prefix), KeyAfterPrefix(BlockKeyOf(series))) {}
 
 bool BlockCursor::Unpack() {
   if (!blocks_->Valid()) {
@@ -38,7 +35,6 @@ bool BlockCursor::EnterAtLastRow() {
 }
 
 bool BlockCursor::Seek(std::string_view key) {
-  key = std::max<std::string_view>(key, prefix_);
   if (!block_.Covers(key)) {
     blocks_->Seek(BlockKeyOf(key));
     if (!Unpack()) {
@@ -54,13 +50,9 @@ bool BlockCursor::Seek(std::string_view key) {
   return EnterAtFirstRow();
 }
 
-bool BlockCursor::SeekForPrev(std::string_view key) {
-  return SeekBelow(std::min(std::string(key) + '\0', end_));
-}
-
-bool BlockCursor::SeekBelow(std::string_view bound) {
-  if (!block_.Covers(bound)) {
-    const std::string block_key = BlockKeyOf(bound);
+bool BlockCursor::SeekBefore(std::string_view key) {
+  if (!block_.Covers(key)) {
+    const std::string block_key = BlockKeyOf(key);
     const bool is_inside = block_key < blocks_.end();
     if (is_inside) {
       blocks_->Seek(block_key);
@@ -72,7 +64,7 @@ bool BlockCursor::SeekBelow(std::string_view bound) {
       return false;
     }
   }
-  index_ = block_.LowerBound(bound);
+  index_ = block_.LowerBound(key);
   return Prev();
 }
 

@@ -13,6 +13,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/status.h"
+
 namespace lockstep {
 
 // The first key after all keys with the prefix.
@@ -23,12 +25,22 @@ namespace lockstep {
   return end;
 }
 
+[[nodiscard]] inline Status FromRocksDb(const rocksdb::Status& status) {
+  if (status.ok()) {
+    return Status::Ok();
+  }
+  return {status.IsCorruption() ? StatusCode::kCorruption : StatusCode::kIoError,
+          status.ToString()};
+}
+
 class BoundedIterator {
  public:
   // Covers the keys from `begin` on that are below `end`.
-  BoundedIterator(rocksdb::DB& database, std::string begin, std::string end)
+  BoundedIterator(rocksdb::DB& database, std::string begin, std::string end,
+                  const rocksdb::Snapshot* snapshot = nullptr)
       : begin_(std::move(begin)), end_(std::move(end)) {
     rocksdb::ReadOptions options;
+    options.snapshot = snapshot;
     options.iterate_lower_bound = &begin_slice_;
     options.iterate_upper_bound = &end_slice_;
     iterator_.reset(database.NewIterator(options));
@@ -38,6 +50,19 @@ class BoundedIterator {
 
   rocksdb::Iterator* operator->() const { return iterator_.get(); }
   [[nodiscard]] std::string_view end() const { return end_; }
+  [[nodiscard]] Status status() const { return FromRocksDb(iterator_->status()); }
+
+  // Moves to the last row before `key`.
+  void SeekBefore(std::string_view key) const {
+    if (key >= end_) {
+      iterator_->SeekToLast();
+      return;
+    }
+    iterator_->SeekForPrev(key);
+    if (iterator_->Valid() && iterator_->key() == key) {
+      iterator_->Prev();
+    }
+  }
 
  private:
   const std::string begin_;

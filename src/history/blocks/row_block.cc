@@ -69,8 +69,7 @@ std::string_view BlockBuilder::Finish() {
   std::memcpy(packed_.data(), &header, sizeof(header));
   const std::size_t bytes = PackRecords(std::as_bytes(std::span(records_).first(record_bytes_)),
                                         kBlockWord, std::span(packed_).subspan(sizeof(header)));
-  record_bytes_ = 0;
-  rows_ = 0;
+  Clear();
   return {reinterpret_cast<const char*>(packed_.data()), sizeof(header) + bytes};
 }
 

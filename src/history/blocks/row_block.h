@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -21,7 +22,7 @@ namespace lockstep {
 [[nodiscard]] std::string BlockKeyOf(std::string_view row_key);
 // Includes the tables after 'z', whose blocks have the characters after 'Z'.
 [[nodiscard]] constexpr bool IsBlockKey(std::string_view key) {
-  return key.front() >= 'A' && key.front() < 'a';
+  return key.front() >= 'A' && key.front() <= '^';
 }
 
 // The letter of the table to which a row or a block belongs.
@@ -40,6 +41,10 @@ class BlockBuilder {
   void Add(std::string_view key, std::string_view value);
   // Returns the block's value, which is valid until the next Finish, and starts a new block.
   [[nodiscard]] std::string_view Finish();
+  void Clear() {
+    record_bytes_ = 0;
+    rows_ = 0;
+  }
 
   [[nodiscard]] std::size_t rows() const { return rows_; }
 
@@ -76,6 +81,12 @@ class RowBlock {
   }
   // The index of the first row at or after `key`; the number of rows if there is none.
   [[nodiscard]] std::size_t LowerBound(std::string_view key) const;
+  // The value of the row with this key.
+  [[nodiscard]] std::optional<std::string_view> Find(std::string_view key) const {
+    const std::size_t index = LowerBound(key);
+    return index < rows_.size() && rows_[index].key == key ? std::optional(rows_[index].value)
+                                                           : std::nullopt;
+  }
 
  private:
   [[nodiscard]] bool ListRows(std::string_view records);

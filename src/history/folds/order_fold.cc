@@ -4,31 +4,23 @@
 #include <string_view>
 #include <utility>
 
-#include "base/os/prefetch.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/api/change_position.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
+#include "history/store/order_group.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::int64_t kLongLivedNs = 60 * kNsPerSecond;
-constexpr std::size_t kOrdersAhead = 4;
-
-// The reports of an order mostly repeat its ids, and comparing is cheaper than assigning.
-void AssignId(std::string_view id, std::string& to) {
-  if (to != id) {
-    to = id;
-  }
-}
-
-HistoryKey KeyOfOrder(HistoryTable table, const StoredOrder& order) {
-  return HistoryKey::OfOrder(table, order.account, order.symbol, order.order_id);
-}
+constexpr std::size_t kStatesAhead = 8;
+// A state's last byte has these flags and the order's OpenKind.
+constexpr unsigned kStateIsOpen = 0x10;
+constexpr unsigned kStateIsNew = 0x20;
 
 void PutFill(const StoredFill& fill, bool is_new, std::string& value, RowBatch& rows) {
   EncodeFill(fill, value);
@@ -67,39 +59,27 @@ void PutChange(sbe::ExecutionReport& report, const StoredOrder& order,
 
 }  // namespace
 
-std::uint32_t OrderFold::Find(sbe::ExecutionReport& report) {
-  auto& header = report.header();
-  newest_ns_ = header.timestampNs();
+bool OrderFold::IsNew(sbe::ExecutionReport& report) {
+  newest_ns_ = report.header().timestampNs();
   finished_ns_ = finished_ns_.value_or(newest_ns_);
-  if (unused_.empty()) {
-    unused_.push_back(static_cast<std::uint32_t>(changed_.size()));
-    changed_.emplace_back();
-  }
-  const std::uint32_t index = index_.FindOrAdd({report.orderId(), header.symbol()}, unused_.back());
-  auto& [order, is_new, is_used, is_seen] = changed_[index];
-  if (std::exchange(is_seen, false) || !is_used) {
-    unsorted_.push_back(index);
-  }
-  if (is_used) {
-    return index;
-  }
-  unused_.pop_back();
-  order.account = AccountId(header.account());
-  order.symbol = SymbolId(header.symbol());
-  order.order_id = OrderId(report.orderId());
-  is_used = true;
+  std::uint64_t& first = first_new_.try_emplace(report.header().symbol(), UINT64_MAX).first->second;
   // An order may report NEW again when it starts working, and entries may share their time.
-  is_new = report.execType() == sbe::ExecType::NEW && report.createdNs() == newest_ns_ &&
-           newest_ns_ > *finished_ns_;
-  return index;
+  if (report.execType() == sbe::ExecType::NEW && report.createdNs() == newest_ns_ &&
+      newest_ns_ > *finished_ns_) {
+    first = std::min(first, report.orderId());
+  }
+  return report.orderId() >= first;
 }
 
 bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes& attributes,
                       RowBatch& rows) {
   auto report = Decode<sbe::ExecutionReport>(message);
   const sbe::ExecType::Value type = report.execType();
-  const std::uint32_t index = Find(report);
-  auto& [order, is_new, is_used, is_seen] = changed_[index];
+  const bool is_new = IsNew(report);
+  StoredOrder& order = order_;
+  order.account = AccountId(report.header().account());
+  order.symbol = SymbolId(report.header().symbol());
+  order.order_id = OrderId(report.orderId());
   if (type == sbe::ExecType::TRADE) {
     PutFill(FillOf(report, attributes), is_new, value_, rows);
   }
@@ -108,10 +88,9 @@ bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes&
     order.end_reason = sbe::EndReason::NONE;
   }
   // The codec reads data fields in the order of the schema.
-  AssignId(report.getClientOrderIdAsStringView(), order.client_order_id);
+  order.client_order_id = report.getClientOrderIdAsStringView();
   const std::string_view request_id = report.getRequestClientOrderIdAsStringView();
-  AssignId(type == sbe::ExecType::CANCELED ? request_id : std::string_view(),
-           order.cancel_client_order_id);
+  order.cancel_client_order_id = type == sbe::ExecType::CANCELED ? request_id : std::string_view();
   if (IsKeptChange(type, report.endReason())) {
     PutChange(report, order, request_id, value_, rows);
   }
@@ -133,88 +112,49 @@ bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes&
     EncodeClientId({.order_id = order.order_id, .time_ns = order.updated_ns}, value_);
     rows.Put(HistoryKey::OfClientId(order.account, order.symbol, order.client_order_id), value_);
   }
-  if (is_new && !order.is_open) {
-    EncodeOrder(order, value_);
-    rows.Append(KeyOfOrder(HistoryTable::kOrders, order), value_);
-    index_.Remove({order.order_id.value(), order.symbol.value()});
-    unused_.push_back(index);
-    is_used = false;
-  }
+  EncodeOrder(order, value_);
+  value_ += static_cast<char>(std::to_underlying(OpenKindOf(order)) |
+                              (order.is_open ? kStateIsOpen : 0) | (is_new ? kStateIsNew : 0));
+  states_.Put(
+      HistoryKey::OfOrder(HistoryTable::kOrders, order.account, order.symbol, order.order_id),
+      value_);
   return is_new;
 }
 
-OrderFold::OfAccount& OrderFold::IndexesOf(AccountId account) {
-  for (const std::uint32_t index : unsorted_) {
-    OfAccount& owner = by_account_[changed_[index].order.account.value()];
-    owner.all.push_back(index);
-    owner.unseen.push_back(index);
-  }
-  unsorted_.clear();
-  return by_account_[account.value()];
+ChangedOrder OrderFold::ChangeOf(const RowBatch::Row& state) {
+  const auto flags = static_cast<std::uint8_t>(state.value.back());
+  return {.id = OrderId(KeyNumber64(state.key, kOrderIdOffset)),
+          .key = state.key,
+          .record = state.value.substr(0, state.value.size() - 1),
+          .kind = static_cast<OpenKind>(flags % kStateIsOpen),
+          .is_open = (flags & kStateIsOpen) != 0,
+          .is_new = (flags & kStateIsNew) != 0};
 }
 
-std::vector<const StoredOrder*> OrderFold::TakeUnseen(AccountId account) {
-  std::vector<const StoredOrder*> orders;
-  for (const std::uint32_t index : std::exchange(IndexesOf(account).unseen, {})) {
-    if (IsOf(account, index) && !std::exchange(changed_[index].is_seen, true)) {
-      orders.push_back(&changed_[index].order);
+std::size_t OrderFold::Finish(const std::function<bool(SymbolId)>& may_group, RowBatch& rows) {
+  states_.Sort();
+  std::size_t packed = 0;
+  for (std::size_t next = 0; next < states_.size();) {
+    changes_.clear();
+    for (const std::uint32_t series = states_.SeriesOfRow(next);
+         next < states_.size() && states_.SeriesOfRow(next) == series; ++next) {
+      states_.Prefetch(next + kStatesAhead);
+      changes_.push_back(ChangeOf(states_[next]));
+    }
+    const AccountId account(KeyNumber64(changes_.front().key, 1));
+    const SymbolId symbol(KeyNumber32(changes_.front().key, 1 + 8));
+    open_.Update(account, symbol, changes_);
+    packed += groups_.Pack({symbol, account}, changes_, may_group(symbol), rows);
+    for (const ChangedOrder& order : changes_) {
+      PutUngrouped(order, rows);
     }
   }
-  return orders;
-}
-
-std::vector<StoredOrder> OrderFold::ChangedOf(AccountId account, std::optional<SymbolId> symbol) {
-  std::vector<std::uint32_t>& own = IndexesOf(account).all;
-  std::erase_if(own, [&](std::uint32_t index) { return !IsOf(account, index); });
-  std::ranges::sort(own);
-  own.erase(std::ranges::unique(own).begin(), own.end());
-  std::vector<StoredOrder> orders;
-  for (const std::uint32_t index : own) {
-    if (const StoredOrder& order = changed_[index].order; !symbol || order.symbol == *symbol) {
-      orders.push_back(order);
-    }
-  }
-  return orders;
-}
-
-void OrderFold::Finish(RowBatch& rows) {
-  // By account, so that its open orders and its series stay in the cache.
-  std::vector<std::pair<AccountId, const StoredOrder*>> sorted;
-  sorted.reserve(changed());
-  for (const auto& [order, is_new, is_used, is_seen] : changed_) {
-    if (is_used) {
-      sorted.emplace_back(order.account, &order);
-    }
-  }
-  std::ranges::sort(sorted);
-  for (std::size_t i = 0; i < sorted.size(); ++i) {
-    PrefetchAhead(sorted[std::min(i + kOrdersAhead, sorted.size() - 1)].second, sizeof(StoredOrder),
-                  0);
-    const StoredOrder& order = *sorted[i].second;
-    EncodeOrder(order, value_);
-    rows.Put(KeyOfOrder(HistoryTable::kOrders, order), value_);
-    if (order.is_open == open_.Contains(order.account, order.symbol, order.order_id)) {
-      continue;
-    }
-    const HistoryKey open_key = KeyOfOrder(HistoryTable::kOpenOrders, order);
-    if (order.is_open) {
-      const OpenKind kind = OpenKindOf(order);
-      value_.assign(1, static_cast<char>(kind));
-      rows.Put(open_key, value_);
-      open_.Add(order.account, order.symbol, order.order_id, kind);
-    } else {
-      rows.Delete(open_key);
-      open_.Remove(order.account, order.symbol, order.order_id);
-    }
-  }
-  index_.Clear();
-  changed_.clear();
-  unused_.clear();
-  unsorted_.clear();
-  by_account_.clear();
+  states_.Clear();
+  first_new_.clear();
   if (finished_ns_) {
     finished_ns_ = newest_ns_;
   }
+  return packed;
 }
 
 }  // namespace lockstep

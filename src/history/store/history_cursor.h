@@ -1,18 +1,18 @@
-// Reads the rows with a given key prefix, in key order. An unwritten row that the store shows replaces
-// a written one with the same key.
+// Reads the rows with a given key prefix, in key order, wherever they are kept. Of two rows with the
+// same key, an unwritten one replaces a single one, and a single one replaces a packed one.
 //
 // Threads: the same as HistoryStore.
 #pragma once
 
+#include <memory>
 #include <string_view>
 #include <vector>
 
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "history/blocks/row_source.h"
 #include "history/store/keys.h"
 #include "history/store/store.h"
-#include "history/store/unwritten_rows.h"
-#include "history/store/written_cursor.h"
 
 namespace lockstep {
 
@@ -26,36 +26,35 @@ class HistoryCursor {
   bool SeekForPrev(const HistoryKey& key);
   bool SeekToFirst() { return Seek(prefix_); }
   bool SeekToLast();
-  bool Next();
-  bool Prev();
+  bool Next() { return Step(true); }
+  bool Prev() { return Step(false); }
 
   // The current row's key and value, valid until the cursor moves.
-  [[nodiscard]] std::string_view key() const {
-    return is_at_unwritten_ ? unwritten_->first : written_.key();
-  }
-  [[nodiscard]] std::string_view value() const {
-    return is_at_unwritten_ ? unwritten_->second : written_.value();
-  }
+  [[nodiscard]] std::string_view key() const { return current_->key(); }
+  [[nodiscard]] std::string_view value() const { return current_->value(); }
   // The read error, after which the cursor finds nothing more; Ok at the end of the rows.
   // kUnavailable if the store is closed.
-  [[nodiscard]] Status status() const { return written_.status(); }
+  [[nodiscard]] Status status() const { return status_; }
 
  private:
-  using Place = UnwrittenRows::Rows::const_iterator;
+  struct Source {
+    std::unique_ptr<RowSource> rows;
+    bool has_row = false;
+    bool is_at_key = false;  // at the current key; otherwise it waits at its next row
+  };
 
-  [[nodiscard]] Place Before(Place row) const;
-  // Finishes a move, with the new row of each source. Picks the source with the current row.
-  bool Settle(bool is_forward, bool has_written, Place unwritten);
+  bool SeekAll(bool is_forward, std::string_view key);
+  bool Step(bool is_forward);
+  void OnMoved(Source& source, bool has_row);
+  // Finishes a move: picks the source with the current row.
+  bool Settle();
 
+  const HistoryStore& store_;
   const HistoryKey prefix_;
-  const UnwrittenRows::Rows& rows_;
-  WrittenCursor written_;
-  Place unwritten_;  // the end of rows_: no row
-  bool has_written_ = false;
+  std::vector<Source> sources_;  // the newest first
+  const RowSource* current_ = nullptr;
   bool is_forward_ = true;  // the direction of the last move
-  // Which sources are at the current key. A source that is not waits at its next row.
-  bool is_at_written_ = false;
-  bool is_at_unwritten_ = false;
+  Status status_;           // the first error
 };
 
 // The symbols on which the account has a row, sorted. The table's keys must begin with both.

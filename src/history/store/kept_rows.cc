@@ -9,6 +9,8 @@
 #include "history/blocks/row_block.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
+#include "history/store/order_group.h"
+#include "history/store/segment_files.h"
 #include "lockstep_sbe/EventHeader.h"
 #include "protocol/candle.h"
 #include "protocol/entry.h"
@@ -108,8 +110,11 @@ class RetentionFilter final : public rocksdb::CompactionFilter {
         !HasEventRows(static_cast<HistoryTable>(TableLetterOf(key.ToStringView())))) {
       return false;
     }
-    if (!IsBlockKey(key.ToStringView())) {
+    if (!IsBlockKey(key.ToStringView()) && !IsClosedBlockKey(key.ToStringView())) {
       return !IsKept(key.ToStringView(), value.ToStringView());
+    }
+    if (const auto reference = BlockReference::In(value.ToStringView())) {
+      return kept_ != nullptr && reference->time_seconds * kNsPerSecond < kept_->since_ns;
     }
     if (!block_.Unpack(value.ToStringView()).ok()) {
       return false;  // a query reports it

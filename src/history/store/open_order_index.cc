@@ -1,9 +1,13 @@
 #include "history/store/open_order_index.h"
 
 #include <algorithm>
+#include <string>
 #include <string_view>
 
+#include "history/blocks/row_block.h"
+#include "history/records/history_records.h"
 #include "history/store/history_cursor.h"
+#include "history/store/order_group.h"
 
 namespace lockstep {
 
@@ -14,58 +18,115 @@ OpenKind OpenKindOf(const StoredOrder& order) {
   return order.attributes.list_id != 0 ? OpenKind::kInList : OpenKind::kSpot;
 }
 
-Status OpenOrderIndex::Load(const HistoryStore& store) {
-  constexpr std::size_t kKeyBytes = 1 + 8 + 4 + 8;
-  HistoryCursor cursor(store, HistoryKey(HistoryTable::kOpenOrders));
+Status VisitOpenGroups(
+    const HistoryStore& store,
+    const std::function<Status(const HistoryKey& key, std::string_view block)>& visit) {
+  std::string block;
+  HistoryCursor cursor(store, HistoryKey(HistoryTable::kOpenGroups));
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
-    const std::string_view key = cursor.key();
-    if (key.size() != kKeyBytes) {
-      return {StatusCode::kCorruption, "history: an open order key has the wrong length"};
+    const HistoryKey key = KeyIn(HistoryTable::kOrderGroups, cursor.key());
+    LOCKSTEP_ASSIGN_OR_RETURN(const bool found, store.Get(key, block));
+    if (!found) {
+      return {StatusCode::kCorruption, "history: the open orders of a group are missing"};
     }
-    const std::size_t kind =
-        cursor.value().empty() ? 0U : static_cast<std::uint8_t>(cursor.value().front());
-    Add(AccountId(KeyNumber64(key, 1)), SymbolId(KeyNumber32(key, 9)),
-        OrderId(KeyNumber64(key, 13)), kind < kKinds.size() ? kKinds[kind] : OpenKind::kUnknown);
+    LOCKSTEP_RETURN_IF_ERROR(visit(key, block));
   }
   return cursor.status();
 }
 
+Status OpenOrderIndex::Load(const HistoryStore& store) {
+  const auto add = [this](std::string_view key, OpenKind kind) {
+    if (key.size() != kOrderKeyBytes) {
+      return Status(StatusCode::kCorruption, "history: an open order key has the wrong length");
+    }
+    by_account_[KeyNumber64(key, 1)][SymbolId(KeyNumber32(key, 9))].push_back(
+        {OrderId(KeyNumber64(key, kOrderIdOffset)), kind});
+    ++size_;
+    return Status::Ok();
+  };
+  HistoryCursor cursor(store, HistoryKey(HistoryTable::kOpenOrders));
+  for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
+    const auto kind = static_cast<OpenKind>(cursor.value().empty() ? 0 : cursor.value().front());
+    LOCKSTEP_RETURN_IF_ERROR(
+        add(cursor.key(), kind <= OpenKind::kConditional ? kind : OpenKind::kUnknown));
+  }
+  LOCKSTEP_RETURN_IF_ERROR(cursor.status());
+  RowBlock block;
+  StoredOrder order;
+  LOCKSTEP_RETURN_IF_ERROR(
+      VisitOpenGroups(store, [&](const HistoryKey& /*key*/, std::string_view packed) -> Status {
+        LOCKSTEP_RETURN_IF_ERROR(block.Unpack(packed));
+        for (const RowBlock::Row& row : block.rows()) {
+          LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(row.value, order));
+          LOCKSTEP_RETURN_IF_ERROR(add(row.key, OpenKindOf(order)));
+        }
+        return Status::Ok();
+      }));
+  for (auto& [account, symbols] : by_account_) {
+    for (auto& [symbol, orders] : symbols) {
+      std::ranges::sort(orders, {}, &Entry::id);
+    }
+  }
+  return Status::Ok();
+}
+
 bool OpenOrderIndex::Contains(AccountId account, SymbolId symbol, OrderId order_id) const {
   const auto own = by_account_.find(account.value());
-  return own != by_account_.end() && std::ranges::any_of(own->second, [&](const auto& orders) {
-           return orders.contains(OrderKey(symbol, order_id));
-         });
+  return own != by_account_.end() && own->second.contains(symbol) &&
+         std::ranges::binary_search(own->second.at(symbol), order_id, {}, &Entry::id);
 }
 
-void OpenOrderIndex::Add(AccountId account, SymbolId symbol, OrderId order_id, OpenKind kind) {
-  if (!Contains(account, symbol, order_id)) {
-    std::set<OrderKey>& orders = by_account_[account.value()][std::to_underlying(kind)];
-    orders.emplace_hint(orders.end(), symbol, order_id);
-    ++size_;
+void OpenOrderIndex::Update(AccountId account, SymbolId symbol, std::span<ChangedOrder> changes) {
+  Entries& orders = by_account_[account.value()][symbol];
+  size_ -= orders.size();
+  const auto first = std::ranges::lower_bound(orders, changes.front().id, {}, &Entry::id);
+  spare_.assign(first, orders.end());
+  orders.erase(first, orders.end());
+  auto old = spare_.begin();
+  for (ChangedOrder& change : changes) {
+    for (; old != spare_.end() && old->id < change.id; ++old) {
+      orders.push_back(*old);
+    }
+    change.was_open = old != spare_.end() && old->id == change.id;
+    const Entry entry = change.was_open ? *old++ : Entry{change.id, change.kind};
+    if (change.is_open) {
+      orders.push_back(entry);
+    }
+  }
+  orders.insert(orders.end(), old, spare_.end());
+  size_ += orders.size();
+  if (orders.empty()) {
+    Erase(account, symbol);
   }
 }
 
-void OpenOrderIndex::Remove(AccountId account, SymbolId symbol, OrderId order_id) {
+void OpenOrderIndex::Erase(AccountId account, SymbolId symbol) {
   const auto own = by_account_.find(account.value());
-  if (own == by_account_.end()) {
-    return;
-  }
-  for (std::set<OrderKey>& orders : own->second) {
-    size_ -= orders.erase({symbol, order_id});
-  }
-  if (std::ranges::all_of(own->second, std::ranges::empty)) {
+  if (own != by_account_.end() && own->second.erase(symbol) != 0 && own->second.empty()) {
     by_account_.erase(own);
   }
 }
 
+void OpenOrderIndex::Add(AccountId account, SymbolId symbol, OrderId order_id) {
+  ChangedOrder change{.id = order_id, .key = {}, .record = {}, .is_open = true};
+  Update(account, symbol, {&change, 1});
+}
+
+void OpenOrderIndex::Remove(AccountId account, SymbolId symbol, OrderId order_id) {
+  ChangedOrder change{.id = order_id, .key = {}, .record = {}};
+  Update(account, symbol, {&change, 1});
+}
+
 std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::Of(AccountId account,
                                                              std::optional<SymbolId> symbol) const {
-  return OfKinds(account, symbol, kKinds);
+  return OfKinds(account, symbol, ~0U);
 }
 
 std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::Candidates(const OpenQuery& query) const {
   const auto with = [&](auto... kinds) {
-    return OfKinds(query.account, query.symbol, std::array{OpenKind::kUnknown, kinds...});
+    constexpr unsigned kUnknown = 1U << std::to_underlying(OpenKind::kUnknown);
+    return OfKinds(query.account, query.symbol,
+                   (kUnknown | ... | (1U << std::to_underlying(kinds))));
   };
   switch (query.selection) {
     case OpenSelection::kSpot:
@@ -80,31 +141,31 @@ std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::Candidates(const OpenQ
   return {};
 }
 
-std::vector<OpenOrderIndex::OrderKey> OpenOrderIndex::OfKinds(
-    AccountId account, std::optional<SymbolId> symbol, std::span<const OpenKind> kinds) const {
+std::vector<OpenOrderIndex::OrderKey> OpenOrderIndex::OfKinds(AccountId account,
+                                                              std::optional<SymbolId> symbol,
+                                                              unsigned kinds) const {
   const auto own = by_account_.find(account.value());
   if (own == by_account_.end()) {
     return {};
   }
   std::vector<OrderKey> found;
-  for (const OpenKind kind : kinds) {
-    const std::set<OrderKey>& orders = own->second[std::to_underlying(kind)];
-    for (auto order = orders.lower_bound({symbol.value_or(SymbolId()), OrderId()});
-         order != orders.end() && (!symbol || order->first == *symbol); ++order) {
-      found.push_back(*order);
+  for (auto orders = own->second.lower_bound(symbol.value_or(SymbolId()));
+       orders != own->second.end() && (!symbol || orders->first == *symbol); ++orders) {
+    for (const auto& [id, kind] : orders->second) {
+      if ((kinds >> std::to_underlying(kind) & 1U) != 0) {
+        found.emplace_back(orders->first, id);
+      }
     }
   }
-  std::ranges::sort(found);
   return found;
 }
 
 std::vector<std::pair<OrderId, AccountId>> OpenOrderIndex::Of(SymbolId symbol) const {
   std::vector<std::pair<OrderId, AccountId>> found;
-  for (const auto& [account, kinds] : by_account_) {
-    for (const std::set<OrderKey>& orders : kinds) {
-      for (auto order = orders.lower_bound({symbol, OrderId(0)});
-           order != orders.end() && order->first == symbol; ++order) {
-        found.emplace_back(order->second, account);
+  for (const auto& [account, symbols] : by_account_) {
+    if (const auto orders = symbols.find(symbol); orders != symbols.end()) {
+      for (const Entry& order : orders->second) {
+        found.emplace_back(order.id, account);
       }
     }
   }
@@ -115,17 +176,20 @@ std::vector<std::pair<OrderId, AccountId>> OpenOrderIndex::Of(SymbolId symbol) c
 std::vector<std::pair<OrderId, AccountId>> OpenOrderIndex::Take(SymbolId symbol) {
   auto taken = Of(symbol);
   for (const auto& [order_id, account] : taken) {
-    Remove(account, symbol, order_id);
+    Erase(account, symbol);
   }
+  size_ -= taken.size();
   return taken;
 }
 
 std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::All() const {
   std::vector<OrderKey> all;
   all.reserve(size_);
-  for (const auto& [account, kinds] : by_account_) {
-    for (const std::set<OrderKey>& orders : kinds) {
-      all.insert(all.end(), orders.begin(), orders.end());
+  for (const auto& [account, symbols] : by_account_) {
+    for (const auto& [symbol, orders] : symbols) {
+      for (const Entry& order : orders) {
+        all.emplace_back(symbol, order.id);
+      }
     }
   }
   std::ranges::sort(all);

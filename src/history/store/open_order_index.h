@@ -1,16 +1,17 @@
-// Each account's open orders: an in-memory copy of the store's open order table. It finds an
-// account's open orders without scanning the closed ones.
+// Each account's open orders: the ids in the store's open order table and in its groups' open
+// blocks. It finds an account's open orders without scanning the closed ones.
 //
-// Memory: about 64 bytes for each open order.
+// Memory: 16 bytes for each open order.
 // Threads: one.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
-#include <set>
 #include <span>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -28,15 +29,34 @@ enum class OpenKind : std::uint8_t { kUnknown, kSpot, kInList, kContract, kCondi
 
 [[nodiscard]] OpenKind OpenKindOf(const StoredOrder& order);
 
+// Calls `visit` with the key and the block of each group's open orders, in key order.
+[[nodiscard]] Status VisitOpenGroups(
+    const HistoryStore& store,
+    const std::function<Status(const HistoryKey& key, std::string_view block)>& visit);
+
+// An order's state at the end of a batch.
+struct ChangedOrder {
+  OrderId id;
+  std::string_view key;
+  std::string_view record;
+  OpenKind kind = OpenKind::kUnknown;
+  bool is_open = false;
+  bool is_new = false;      // it was placed in this batch
+  bool was_open = false;    // set by OpenOrderIndex::Update
+  bool is_grouped = false;  // set by GroupPacker::Pack
+};
+
 class OpenOrderIndex {
  public:
-  // Reads the store's table.
+  // Reads the store's open orders.
   [[nodiscard]] Status Load(const HistoryStore& store);
 
   [[nodiscard]] bool Contains(AccountId account, SymbolId symbol, OrderId order_id) const;
+  // Requires changes of one account and symbol, sorted by id.
+  // Cost: linear in their open orders from the first changed one on.
+  void Update(AccountId account, SymbolId symbol, std::span<ChangedOrder> changes);
   // Both are idempotent.
-  void Add(AccountId account, SymbolId symbol, OrderId order_id,
-           OpenKind kind = OpenKind::kUnknown);
+  void Add(AccountId account, SymbolId symbol, OrderId order_id);
   void Remove(AccountId account, SymbolId symbol, OrderId order_id);
 
   // Sorted by symbol and order id. Covers all symbols if `symbol` is empty.
@@ -54,13 +74,19 @@ class OpenOrderIndex {
 
  private:
   using OrderKey = std::pair<SymbolId, OrderId>;
-  static constexpr std::array kKinds = {OpenKind::kUnknown, OpenKind::kSpot, OpenKind::kInList,
-                                        OpenKind::kContract, OpenKind::kConditional};
+  struct Entry {
+    OrderId id;
+    OpenKind kind = OpenKind::kUnknown;
+  };
+  using Entries = std::vector<Entry>;  // sorted by id, and never empty
 
+  // `kinds` has one bit for each OpenKind.
   [[nodiscard]] std::vector<OrderKey> OfKinds(AccountId account, std::optional<SymbolId> symbol,
-                                              std::span<const OpenKind> kinds) const;
+                                              unsigned kinds) const;
+  void Erase(AccountId account, SymbolId symbol);
 
-  std::unordered_map<std::uint64_t, std::array<std::set<OrderKey>, kKinds.size()>> by_account_;
+  std::unordered_map<std::uint64_t, std::map<SymbolId, Entries>> by_account_;
+  Entries spare_;  // reused buffer
   std::size_t size_ = 0;
 };
 

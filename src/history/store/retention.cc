@@ -30,7 +30,7 @@ Status Retention::Publish(std::int64_t now_ns, const OpenOrderIndex& open) {
                .open_orders = open.All(),
                .newest_trades = std::move(trades)});
   next_ns_ = now_ns + std::min(keep_ns_ / kSteps, kMaxStepNs);
-  return Status::Ok();
+  return store_.RemoveSegmentsBefore(now_ns - keep_ns_);
 }
 
 }  // namespace lockstep

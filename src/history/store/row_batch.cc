@@ -53,6 +53,7 @@ void RowBatch::Add(const HistoryKey& key, std::string_view value, Kind kind) {
   const std::size_t length = SeriesBytes(key.table());
   const KeyPart prefix = LeadingBytes({key.WordAt(0), key.WordAt(8)}, length);
   slot.after_series = {key.WordAt(length), key.WordAt(length + 8)};
+  slot.is_long = slot.key_bytes > length + sizeof(KeyPart);
   const auto next = static_cast<std::uint32_t>(series_.size());
   slot.series = series_numbers_.FindOrAdd(prefix, next);
   if (slot.series == next) {
@@ -102,12 +103,7 @@ std::vector<std::uint32_t> RowBatch::GroupBySeries() {
 
 // Rows with the same key keep the order in which they were added.
 void RowBatch::SortSeries(std::span<Slot> series, std::span<Slot> scratch) const {
-  const auto is_before = [this](const Slot& a, const Slot& b) {
-    if (a.after_series != b.after_series) {
-      return a.after_series < b.after_series;
-    }
-    return KeyOf(a) < KeyOf(b);
-  };
+  const auto is_before = [this](const Slot& a, const Slot& b) { return std::is_lt(Compare(a, b)); };
   // A merge sort: a series is often a few interleaved runs, which are the worst case of quicksort.
   if (std::ranges::is_sorted(series, is_before)) {
     return;
@@ -127,8 +123,7 @@ void RowBatch::Sort() {
     SortSeries(std::span(spare_).subspan(begin, end - begin), std::span(slots_).subspan(begin));
     for (; begin < end; ++begin) {
       const Slot& slot = spare_[begin];
-      if (begin + 1 == end || slot.after_series != spare_[begin + 1].after_series ||
-          KeyOf(slot) != KeyOf(spare_[begin + 1])) {
+      if (begin + 1 == end || std::is_neq(Compare(slot, spare_[begin + 1]))) {
         slots_[kept++] = slot;
       }
     }

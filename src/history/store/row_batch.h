@@ -7,6 +7,7 @@
 // Threads: one.
 #pragma once
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -75,6 +76,7 @@ class RowBatch {
     std::uint32_t value_bytes = 0;
     std::uint8_t key_bytes = 0;
     Kind kind = Kind::kPut;
+    bool is_long = false;  // the key goes on after after_series
   };
 
   void Add(const HistoryKey& key, std::string_view value, Kind kind);
@@ -87,6 +89,13 @@ class RowBatch {
   void PackSeries(std::size_t begin, std::size_t end);
   [[nodiscard]] std::string_view KeyOf(const Slot& slot) const {
     return {bytes_.data() + slot.at, slot.key_bytes};
+  }
+  // Compares the keys of two rows of one series.
+  [[nodiscard]] std::strong_ordering Compare(const Slot& a, const Slot& b) const {
+    if (a.after_series != b.after_series) {
+      return a.after_series <=> b.after_series;
+    }
+    return a.is_long && b.is_long ? KeyOf(a) <=> KeyOf(b) : a.key_bytes <=> b.key_bytes;
   }
   [[nodiscard]] std::string_view ValueOf(const Slot& slot) const {
     return {bytes_.data() + slot.at + slot.key_bytes, slot.value_bytes};

@@ -19,11 +19,17 @@
 #include <cerrno>
 #include <cstdarg>
 #include <cstddef>
+#include <cstring>
 #include <filesystem>
+#include <iterator>
 #include <mutex>
+#include <optional>
+#include <span>
 #include <system_error>
 
+#include "base/crc32c.h"
 #include "base/os/posix_file.h"
+#include "base/time_units.h"
 #include "history/blocks/bounded_iterator.h"
 #include "history/store/open_rocksdb.h"
 #include "history/store/series_flush_policy.h"
@@ -34,6 +40,8 @@ namespace {
 constexpr std::size_t kMiB = std::size_t{1} << 20U;
 // How often a file is rewritten per retention period. Each rewrite costs a compaction.
 constexpr std::int64_t kRewrites = 2;
+// A segment file covers at most this fraction of the retention period.
+constexpr std::int64_t kFilesPerPeriod = 16;
 // kRowsAhead: how many rows ahead the writer prefetches. kNextFile: holds a batch of rows until it
 // is ingested; a leftover file is replaced.
 constexpr std::size_t kRowsAhead = 8;
@@ -67,6 +75,15 @@ class RowsOfOneKind final : public rocksdb::SliceTransform {
     return SeriesBytes(static_cast<HistoryTable>(TableLetterOf(key.ToStringView())));
   }
 };
+
+HistoryKey KeyOfSegmentFile(std::uint32_t file) {
+  return HistoryKey(HistoryTable::kSegmentFiles).Put32(file);
+}
+
+template <class Record>
+rocksdb::Slice SliceOfRecord(const Record& record) {
+  return {reinterpret_cast<const char*>(&record), sizeof(record)};
+}
 
 rocksdb::CompressionType BestCompression() {
   const auto supported = rocksdb::GetSupportedCompressions();
@@ -173,19 +190,13 @@ class HistoryStore::FirstError final : public rocksdb::EventListener {
   std::atomic<bool> has_any_{false};
 };
 
-Status FromRocksDb(const rocksdb::Status& status) {
-  if (status.ok()) {
-    return Status::Ok();
-  }
-  return {status.IsCorruption() ? StatusCode::kCorruption : StatusCode::kIoError,
-          status.ToString()};
-}
-
 HistoryStore::HistoryStore(std::string directory, std::int64_t keep_seconds)
     : directory_(std::move(directory)),
       rewrite_seconds_(keep_seconds == 0 ? 0 : std::max<std::int64_t>(keep_seconds / kRewrites, 1)),
       write_error_(std::make_shared<FirstError>()),
-      damage_(std::make_shared<FirstError>()) {}
+      damage_(std::make_shared<FirstError>()),
+      segments_(directory_,
+                keep_seconds == 0 ? INT64_MAX : keep_seconds * kNsPerSecond / kFilesPerPeriod) {}
 
 HistoryStore::~HistoryStore() = default;
 
@@ -206,6 +217,7 @@ Result<std::unique_ptr<const HistoryStore>> HistoryStore::OpenReadOnly(
   if (!status.ok()) {
     return Error(FromRocksDb(status).code(), directory + ": " + status.ToString());
   }
+  LOCKSTEP_RETURN_IF_ERROR(store->LoadSegmentsAndGroups());
   return store;
 }
 
@@ -221,7 +233,8 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
   const rocksdb::Status status = OpenRocksDb(
       db_, [&](auto* opened) { return rocksdb::DB::Open(options, directory_, opened); });
   if (status.ok()) {
-    return Status::Ok();
+    LOCKSTEP_RETURN_IF_ERROR(LoadSegmentsAndGroups());
+    return segments_.Recover();
   }
   const std::string text = status.ToString();
   // Match only the prefix, because the rest contains the directory name.
@@ -231,6 +244,69 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
             directory_ + ": another process uses this directory (" + text + ")"};
   }
   return {FromRocksDb(status).code(), directory_ + ": " + text};
+}
+
+Status HistoryStore::LoadSegmentsAndGroups() {
+  const HistoryKey table(HistoryTable::kSegmentFiles);
+  const BoundedIterator rows(*db_, std::string(table.view()), KeyAfterPrefix(table.view()));
+  SegmentFiles::Catalog catalog;
+  for (rows->SeekToFirst(); rows->Valid(); rows->Next()) {
+    SegmentFiles::Listing& listing = catalog[KeyNumber32(rows->key().ToStringView(), 1)];
+    std::memcpy(&listing, rows->value().data(), std::min(rows->value().size(), sizeof(listing)));
+  }
+  segments_.Open(std::move(catalog));
+  const HistoryKey listed(HistoryTable::kOpenGroups);
+  const BoundedIterator groups(*db_, std::string(listed.view()), KeyAfterPrefix(listed.view()));
+  open_groups_.clear();
+  for (groups->SeekToFirst(); groups->Valid(); groups->Next()) {
+    open_groups_.emplace(KeyIn(HistoryTable::kOrderGroups, groups->key().ToStringView()).view());
+  }
+  return rows.status().ok() ? groups.status() : rows.status();
+}
+
+// The listings go first, so that a crash leaves only unlisted files.
+Status HistoryStore::RemoveSegmentsBefore(std::int64_t since_ns) {
+  const std::unique_lock lock(closing_, std::try_to_lock);
+  const SegmentFiles::Catalog& catalog = segments_.catalog();
+  std::vector<std::uint32_t> expired;
+  rocksdb::WriteBatch batch;
+  for (const auto& [file, listing] : catalog) {
+    const bool is_last = file == catalog.rbegin()->first;
+    if (!lock || listing.newest_ns >= since_ns || (is_last && listing.bytes == 0)) {
+      break;
+    }
+    const HistoryKey key = KeyOfSegmentFile(file);
+    LOCKSTEP_RETURN_IF_ERROR(
+        FromRocksDb(is_last ? batch.Put(SliceOf(key), SliceOfRecord(SegmentFiles::Listing()))
+                            : batch.Delete(SliceOf(key))));
+    expired.push_back(file);
+  }
+  if (expired.empty()) {
+    return Status::Ok();
+  }
+  ForgetReads();
+  LOCKSTEP_RETURN_IF_ERROR(TrackWrite(db_->Write(rocksdb::WriteOptions(), &batch)));
+  LOCKSTEP_RETURN_IF_ERROR(Sync());
+  for (const std::uint32_t file : expired) {
+    LOCKSTEP_RETURN_IF_ERROR(segments_.Remove(file));
+  }
+  return Status::Ok();
+}
+
+void HistoryStore::FollowGroups(const RowBatch& rows) {
+  for (std::size_t i = 0; i < rows.size() && rows[i].key < "a"; ++i) {
+    if (const RowBatch::Row row = rows[i];
+        static_cast<HistoryTable>(row.key.front()) == HistoryTable::kOpenGroups) {
+      std::string key(KeyIn(HistoryTable::kOrderGroups, row.key).view());
+      row.is_deletion ? void(open_groups_.erase(key)) : void(open_groups_.insert(std::move(key)));
+    }
+  }
+}
+
+void HistoryStore::ForgetReads() const {
+  last_block_.Clear();
+  last_open_block_.Clear();
+  last_group_.Clear();
 }
 
 Status HistoryStore::RewriteFilesEvery(std::int64_t seconds) {
@@ -273,11 +349,11 @@ Status HistoryStore::Problem() const { return write_error_->First(); }
 
 Status HistoryStore::DamageSeen() const { return damage_->First(); }
 
-Status HistoryStore::TrackRead(const rocksdb::Status& status) const {
-  if (status.IsCorruption()) {
-    damage_->Record(FromRocksDb(status));
+Status HistoryStore::TrackRead(const Status& status) const {
+  if (status.code() == StatusCode::kCorruption) {
+    damage_->Record(status);
   }
-  return FromRocksDb(status);
+  return status;
 }
 
 Status HistoryStore::Reopen() {
@@ -287,7 +363,7 @@ Status HistoryStore::Reopen() {
   }
   LOCKSTEP_RETURN_IF_ERROR(CheckDiskSpace());
   db_.reset();
-  last_block_.Clear();
+  ForgetReads();
   const Status before = write_error_->First();
   write_error_->Clear();
   // Do not create an empty database: it would look like a market without history.
@@ -307,7 +383,7 @@ Status HistoryStore::TrackWrite(const rocksdb::Status& status) const {
 
 Status HistoryStore::Write(const RowBatch& rows) {
   LOCKSTEP_RETURN_IF_ERROR(Problem());
-  last_block_.Clear();                       // retention may have removed its rows
+  ForgetReads();                             // retention may have removed its rows
   constexpr std::size_t kFramingBytes = 16;  // of a row, and of the batch
   std::size_t bytes = kFramingBytes;
   for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -323,12 +399,41 @@ Status HistoryStore::Write(const RowBatch& rows) {
       return FromRocksDb(added);
     }
   }
+  FollowGroups(rows);
   return TrackWrite(db_->Write(rocksdb::WriteOptions(), &batch));
 }
 
-Status HistoryStore::WriteFile(const RowBatch& rows) {
+Result<std::vector<BlockReference>> HistoryStore::WriteSegment(const RowBatch& rows,
+                                                               std::int64_t time_ns,
+                                                               SegmentFiles::Segment& segment) {
+  std::vector<BlockReference> references;
+  segment_.clear();
+  for (std::size_t i = 0; i < rows.size() && rows[i].key < "a"; ++i) {
+    if (const RowBatch::Row row = rows[i]; IsClosedBlockKey(row.key)) {
+      references.push_back(
+          {.offset = static_cast<std::uint32_t>(segment_.size()),
+           .bytes = static_cast<std::uint32_t>(row.value.size()),
+           .checksum = Crc32c(std::as_bytes(std::span(row.value))),
+           .time_seconds = static_cast<std::uint32_t>(time_ns / kNsPerSecond + 1)});
+      segment_ += row.value;
+    }
+  }
+  if (!references.empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(segment, segments_.Append(segment_, time_ns));
+  }
+  for (BlockReference& reference : references) {
+    reference.file = segment.file;
+    reference.offset += segment.offset;
+  }
+  return references;
+}
+
+Status HistoryStore::WriteFile(const RowBatch& rows, std::int64_t time_ns) {
   LOCKSTEP_RETURN_IF_ERROR(Problem());
-  last_block_.Clear();
+  ForgetReads();
+  FollowGroups(rows);
+  SegmentFiles::Segment segment;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto references, WriteSegment(rows, time_ns, segment));
   rocksdb::Options options = db_->GetOptions();
   options.compression = rocksdb::kNoCompression;
   options.compression_per_level.clear();
@@ -342,10 +447,16 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
     return {StatusCode::kIoError, path + ": " + error.message()};
   }
   rocksdb::Status status = file.Open(path);
+  if (status.ok() && !references.empty()) {
+    status = file.Put(SliceOf(KeyOfSegmentFile(segment.file)), SliceOfRecord(segment.listing));
+  }
+  auto reference = references.begin();
   for (std::size_t i = 0; status.ok() && i < rows.size(); ++i) {
     rows.Prefetch(i + kRowsAhead);
     const RowBatch::Row row = rows[i];
-    status = row.is_deletion ? file.Delete(row.key) : file.Put(row.key, row.value);
+    const rocksdb::Slice value =
+        IsClosedBlockKey(row.key) ? SliceOfRecord(*reference++) : rocksdb::Slice(row.value);
+    status = row.is_deletion ? file.Delete(row.key) : file.Put(row.key, value);
   }
   if (status.ok()) {
     status = file.Finish();
@@ -353,21 +464,24 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
   if (status.ok()) {
     rocksdb::IngestExternalFileOptions how;
     how.move_files = true;
-    // No cursor outlives one duty cycle of the history thread.
-    status = db_->IngestExternalFile({path}, how);
+    // A failed ingestion may have stored the rows. Only reopening shows that.
+    LOCKSTEP_RETURN_IF_ERROR(TrackWrite(db_->IngestExternalFile({path}, how)));
+    if (!references.empty()) {
+      segments_.Commit(segment);
+    }
   }
   return FromRocksDb(status);
 }
 
 Status HistoryStore::Erase(const HistoryKey& key) {
   LOCKSTEP_RETURN_IF_ERROR(Problem());
-  last_block_.Clear();
+  ForgetReads();
   rocksdb::WriteBatch batch;
   LOCKSTEP_RETURN_IF_ERROR(FromRocksDb(batch.Delete(SliceOf(key))));
   const std::string block_key = BlockKeyOf(key.view());
   const BoundedIterator blocks(*db_, block_key, KeyAfterPrefix(BlockKeyOf(SeriesOf(key.view()))));
   blocks->Seek(block_key);
-  LOCKSTEP_RETURN_IF_ERROR(TrackRead(blocks->status()));
+  LOCKSTEP_RETURN_IF_ERROR(TrackRead(blocks.status()));
   if (blocks->Valid()) {
     RowBlock block;
     LOCKSTEP_RETURN_IF_ERROR(block.Unpack(blocks->value().ToStringView()));
@@ -399,14 +513,15 @@ Status HistoryStore::CopyTo(const std::string& directory) const {
   if (status.ok()) {
     status = checkpoint->CreateCheckpoint(directory);
   }
-  return FromRocksDb(status);
+  // Afterwards, so that the copy has every segment that the checkpoint lists.
+  return status.ok() ? segments_.CopyTo(directory) : FromRocksDb(status);
 }
 
 std::unique_ptr<rocksdb::ManagedSnapshot> HistoryStore::TakeSnapshot() const {
   return db_ == nullptr ? nullptr : std::make_unique<rocksdb::ManagedSnapshot>(db_.get());
 }
 
-// A row in a block never changes, so only single rows need the snapshot.
+// A row in a block never changes, so only single rows and groups need the snapshot.
 Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value,
                                rocksdb::ManagedSnapshot* snapshot) const {
   if (db_ == nullptr) {
@@ -421,14 +536,69 @@ Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value,
   }
   rocksdb::ReadOptions options;
   options.snapshot = snapshot == nullptr ? nullptr : snapshot->snapshot();
+  const std::uint64_t sequence =
+      snapshot == nullptr ? 0 : options.snapshot->GetSequenceNumber() + 1;
+  if (std::exchange(last_sequence_, sequence) != sequence) {
+    ForgetReads();
+  }
+  if (key.table() == HistoryTable::kOrders) {
+    if (const auto found = GetFromOpenBlock(key.view(), value, options.snapshot);
+        !found || *found) {
+      return found ? found : std::unexpected(TrackRead(found.error()));
+    }
+  }
   const rocksdb::Status status = db_->Get(options, SliceOf(key), &value);
-  if (status.IsNotFound()) {
-    return HasBlocks(key.table()) ? GetFromBlock(key.view(), value) : false;
+  if (!status.IsNotFound()) {
+    LOCKSTEP_RETURN_IF_ERROR(TrackRead(FromRocksDb(status)));
+    return true;
   }
-  if (!status.ok()) {
-    return std::unexpected(TrackRead(status));
+  if (key.table() == HistoryTable::kOrders) {
+    const auto found = GetFromGroup(key.view(), value, options.snapshot);
+    if (!found || *found) {
+      return found ? found : std::unexpected(TrackRead(found.error()));
+    }
   }
-  return true;
+  return HasBlocks(key.table()) ? GetFromBlock(key.view(), value) : false;
+}
+
+// No single row replaces an order in an open block.
+Result<bool> HistoryStore::GetFromOpenBlock(std::string_view key, std::string& value,
+                                            const rocksdb::Snapshot* snapshot) const {
+  if (!last_open_block_.Covers(key)) {
+    const HistoryKey wanted = KeyIn(HistoryTable::kOrderGroups, key);
+    const auto later = open_groups_.upper_bound(wanted.view());
+    if (later == open_groups_.begin() || SeriesOf(*std::prev(later)) != SeriesOf(wanted.view())) {
+      return false;
+    }
+    rocksdb::ReadOptions options;
+    options.snapshot = snapshot;
+    const rocksdb::Status status = db_->Get(options, *std::prev(later), &value);
+    if (status.IsNotFound()) {
+      return false;
+    }
+    LOCKSTEP_RETURN_IF_ERROR(status.ok() ? last_open_block_.Unpack(value) : FromRocksDb(status));
+  }
+  const auto record = last_open_block_.Find(key);
+  value = record.value_or("");
+  return record.has_value();
+}
+
+Result<bool> HistoryStore::GetFromGroup(std::string_view key, std::string& value,
+                                        const rocksdb::Snapshot* snapshot) const {
+  const HistoryKey series = KeyIn(HistoryTable::kOrderGroups, SeriesOf(key));
+  std::optional<std::string_view> record;
+  if (last_group_.key().starts_with(series.view())) {
+    LOCKSTEP_ASSIGN_OR_RETURN(record, last_group_.Find(key));
+  }
+  if (!record) {
+    const BoundedIterator blocks(*db_, std::string(series.view()), KeyAfterPrefix(series.view()),
+                                 snapshot);
+    blocks.SeekBefore(KeyAfterGroup(key));
+    LOCKSTEP_RETURN_IF_ERROR(last_group_.Collect(blocks, false));
+    LOCKSTEP_ASSIGN_OR_RETURN(record, last_group_.Find(key));
+  }
+  value = record.value_or("");
+  return record.has_value();
 }
 
 Result<bool> HistoryStore::GetFromBlock(std::string_view key, std::string& value) const {
@@ -437,17 +607,14 @@ Result<bool> HistoryStore::GetFromBlock(std::string_view key, std::string& value
     const BoundedIterator blocks(*db_, block_key, KeyAfterPrefix(BlockKeyOf(SeriesOf(key))));
     blocks->Seek(block_key);
     if (!blocks->Valid()) {
-      LOCKSTEP_RETURN_IF_ERROR(TrackRead(blocks->status()));
+      LOCKSTEP_RETURN_IF_ERROR(TrackRead(blocks.status()));
       return false;
     }
     LOCKSTEP_RETURN_IF_ERROR(last_block_.Unpack(blocks->value().ToStringView()));
   }
-  const auto rest = last_block_.rows().subspan(last_block_.LowerBound(key));
-  if (rest.empty() || rest.front().key != key) {
-    return false;
-  }
-  value = rest.front().value;
-  return true;
+  const auto record = last_block_.Find(key);
+  value = record.value_or("");
+  return record.has_value();
 }
 
 }  // namespace lockstep

@@ -1,6 +1,6 @@
 // The history database: RocksDB in one directory, with one column family. keys.h defines the keys.
-// A row is stored singly or in a block (row_block.h), and reads do not show which. If it is stored
-// in both ways, the single row is the newer one.
+// A row is stored singly, in a block (row_block.h) or in a group (order_group.h), and reads do not
+// show which. If it is stored in two ways, the single row is the newer one.
 //
 // Durability: written rows survive kill -9, because the WAL or the ingested file is in the page
 // cache. After Sync they also survive a power loss.
@@ -14,17 +14,22 @@
 #include <rocksdb/snapshot.h>
 
 #include <cstdint>
+#include <functional>
 #include <memory>
+#include <set>
 #include <shared_mutex>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "base/status.h"
 #include "history/blocks/row_block.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
+#include "history/store/order_group.h"
 #include "history/store/row_batch.h"
+#include "history/store/segment_files.h"
 #include "history/store/unwritten_rows.h"
 
 namespace lockstep {
@@ -45,14 +50,17 @@ class HistoryStore {
   // Writes all rows or none. Requires sorted rows. After an error the same rows may be written
   // again.
   [[nodiscard]] Status Write(const RowBatch& rows);
-  // Like Write, but ingests the rows as a file. For a very large batch this is a quarter of the
-  // work; for a small one it would only add a file to search.
-  [[nodiscard]] Status WriteFile(const RowBatch& rows);
+  // Like Write, but ingests the rows as a file, and appends their closed orders to a segment file. For
+  // a very large batch this is a quarter of the work; for a small one it would only add a file to
+  // search. No row is later than the engine time `time_ns`.
+  [[nodiscard]] Status WriteFile(const RowBatch& rows, std::int64_t time_ns = 0);
   // Removes a row even from a block, which it rewrites. For repairs; no snapshot may be open.
   [[nodiscard]] Status Erase(const HistoryKey& key);
   [[nodiscard]] Status Sync();
   // Sets the retention rules from now on. Requires a retention period.
   void Keep(KeptRows kept) { filter_->Publish(std::move(kept)); }
+  // Removes the segment files whose orders all closed before this time. Does nothing during CopyTo.
+  [[nodiscard]] Status RemoveSegmentsBefore(std::int64_t since_ns);
   void KeepEventRows(std::int64_t since_ns) { filter_->KeepEventRows(since_ns); }
   // Makes RocksDB rewrite each file at least this often, which removes the file's expired rows. Does
   // nothing if that is already the case.
@@ -85,7 +93,7 @@ class HistoryStore {
   [[nodiscard]] std::unique_ptr<rocksdb::ManagedSnapshot> TakeSnapshot() const;
 
  private:
-  friend class WrittenCursor;
+  friend class HistoryCursor;
   class FirstError;
 
   HistoryStore(std::string directory, std::int64_t keep_seconds);
@@ -93,9 +101,21 @@ class HistoryStore {
   [[nodiscard]] Status OpenDatabase(bool create_if_missing);
   // Checks that the disk has space for what RocksDB writes when it opens.
   [[nodiscard]] Status CheckDiskSpace() const;
+  [[nodiscard]] Status LoadSegmentsAndGroups();
+  // Appends the closed orders to a segment file, and returns a reference for each of their blocks.
+  [[nodiscard]] Result<std::vector<BlockReference>> WriteSegment(const RowBatch& rows,
+                                                                 std::int64_t time_ns,
+                                                                 SegmentFiles::Segment& segment);
+  void ForgetReads() const;
+  // Keeps open_groups_ up to date with rows that were written.
+  void FollowGroups(const RowBatch& rows);
+  [[nodiscard]] Result<bool> GetFromOpenBlock(std::string_view key, std::string& value,
+                                              const rocksdb::Snapshot* snapshot) const;
+  [[nodiscard]] Result<bool> GetFromGroup(std::string_view key, std::string& value,
+                                          const rocksdb::Snapshot* snapshot) const;
   [[nodiscard]] Result<bool> GetFromBlock(std::string_view key, std::string& value) const;
-  // Converts the status of a read, and remembers damage.
-  [[nodiscard]] Status TrackRead(const rocksdb::Status& status) const;
+  // Remembers damage, and returns the status.
+  [[nodiscard]] Status TrackRead(const Status& status) const;
   // Converts the status of a write; remembers an error as the problem.
   [[nodiscard]] Status TrackWrite(const rocksdb::Status& status) const;
 
@@ -107,12 +127,18 @@ class HistoryStore {
   std::shared_ptr<KeptRowsFilter> filter_ = std::make_shared<KeptRowsFilter>();
   mutable std::shared_mutex closing_;  // locked while db_ is closed; CopyTo takes a shared lock
   std::unique_ptr<rocksdb::DB> db_;    // null if reopening failed
-  // The block that Get read last. A query often looks up neighbouring orders.
+  SegmentFiles segments_;
+  std::string segment_;  // reused buffer
+  // The keys of the open blocks. They only save a seek: an order that they miss is still found.
+  std::set<std::string, std::less<>> open_groups_;
+  // What Get read last. A query often looks up neighbouring orders.
   mutable RowBlock last_block_;
+  mutable RowBlock last_open_block_;
+  mutable StoredGroup last_group_{segments_};
+  mutable std::uint64_t last_sequence_ = 0;  // of the snapshot that it read, + 1; 0: none
   UnwrittenRows* unwritten_ = nullptr;
 };
 
-[[nodiscard]] Status FromRocksDb(const rocksdb::Status& status);
 [[nodiscard]] inline rocksdb::Slice SliceOf(const HistoryKey& key) {
   return {key.view().data(), key.view().size()};
 }
