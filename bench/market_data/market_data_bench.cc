@@ -177,7 +177,7 @@ Figures MeasureMarketData(const Shape& shape, const MarketDataArguments& argumen
   figures.delivered_bytes = sink.bytes() + stream_sink.bytes() - bytes_before;
   figures.json_messages = stream_sink.messages();
   figures.levels = router.FindBook(kFeedSymbol)->depth().LevelCount();
-  figures.orders = router.FindBook(kFeedSymbol)->orders().size();
+  figures.orders = router.FindBook(kFeedSymbol)->SortedOrders().size();
   return figures;
 }
 

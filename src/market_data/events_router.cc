@@ -29,7 +29,7 @@ constexpr std::size_t kEventsPerCycle = 4'096;
 constexpr std::size_t kRequestsPerCycle = 256;
 constexpr std::int64_t kMaxSleepNs = 1'000'000'000;
 // The poll interval while there are no subscribers.
-constexpr std::int64_t kDozeNs = 2'000'000;
+constexpr std::int64_t kDozeNs = 10'000'000;
 
 // All events begin with the EventHeader, so any event's codec can read it.
 std::uint16_t FlagsOf(std::span<const std::byte> message) {

@@ -149,22 +149,12 @@ void AppendDepthSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint6
 }
 
 void AppendBookSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64_t symbol_sequence,
-                        const OrderBookFold& orders) {
-  std::vector<FoldedOrder> rows;
-  rows.reserve(std::min(orders.size(), kOrderRows));
-  std::size_t left = orders.size();
-  buffer.reserve(buffer.size() + left * (sbe::BookSnapshot::Orders::sbeBlockLength() + 1));
-  for (const BookSide side : {BookSide::kBuy, BookSide::kSell}) {
-    orders.VisitBestFirst(side, [&](const FoldedOrder& order) {
-      rows.push_back(order);
-      --left;
-      if (rows.size() == kOrderRows && left > 0) {
-        AppendOrders(buffer, stamp, symbol_sequence, true, rows);
-        rows.clear();
-      }
-    });
+                        std::span<const FoldedOrder> orders) {
+  buffer.reserve(buffer.size() + orders.size() * (sbe::BookSnapshot::Orders::sbeBlockLength() + 1));
+  for (; orders.size() > kOrderRows; orders = orders.subspan(kOrderRows)) {
+    AppendOrders(buffer, stamp, symbol_sequence, true, orders.first(kOrderRows));
   }
-  AppendOrders(buffer, stamp, symbol_sequence, false, rows);
+  AppendOrders(buffer, stamp, symbol_sequence, false, orders);
 }
 
 // The header's symbolSequence stays 0, so a UDP receiver that knows only books skips the message.

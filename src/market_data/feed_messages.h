@@ -14,7 +14,7 @@
 #include "base/strong_id.h"
 #include "market_data/depth_fold.h"
 #include "market_data/feed.h"
-#include "market_data/order_book_fold.h"
+#include "market_data/resting_orders.h"
 #include "market_data/state_fold.h"
 
 namespace lockstep {
@@ -44,7 +44,7 @@ void AppendDepthSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint6
 
 // Appends the whole book by order: bids, then asks. An empty book yields one message.
 void AppendBookSnapshot(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64_t symbol_sequence,
-                        const OrderBookFold& orders);
+                        std::span<const FoldedOrder> orders);
 
 void AppendStatusUpdate(FrameBuffer& buffer, const FeedStamp& stamp, std::uint64_t symbol_sequence,
                         const TradingState& state);

@@ -48,17 +48,18 @@ void SymbolBook::ApplyDeferred() {
   }
 }
 
+std::int64_t SymbolBook::BestPrice(BookSide side) const {
+  std::int64_t best_ticks = 0;
+  depth_.levels(side).VisitBestFirst([&](std::int64_t price_ticks, const DepthLevel& /*level*/) {
+    best_ticks = price_ticks;
+    return false;
+  });
+  return best_ticks;
+}
+
 bool SymbolBook::IsCrossed() const {
-  const auto best_of = [this](BookSide side) {
-    std::int64_t best_ticks = 0;
-    depth_.levels(side).VisitBestFirst([&](std::int64_t price_ticks, const DepthLevel& /*level*/) {
-      best_ticks = price_ticks;
-      return false;
-    });
-    return best_ticks;
-  };
-  const std::int64_t ask_ticks = best_of(BookSide::kSell);
-  return ask_ticks != 0 && best_of(BookSide::kBuy) >= ask_ticks;
+  const std::int64_t ask_ticks = BestPrice(BookSide::kSell);
+  return ask_ticks != 0 && BestPrice(BookSide::kBuy) >= ask_ticks;
 }
 
 void SymbolBook::HideIfCrossed() {
@@ -89,34 +90,17 @@ void SymbolBook::ApplyBookUpdate(std::span<const std::byte> message) {
   const std::uint64_t order_id = update.orderId();
   const std::int64_t price_ticks = update.price();
   const std::int64_t quantity_lots = update.quantity();
-  switch (update.action()) {
-    case sbe::BookAction::ADD: {
-      const auto side = update.side() == sbe::Side::BUY ? BookSide::kBuy : BookSide::kSell;
-      orders_.Add({.order_id = order_id,
-                   .price_ticks = price_ticks,
-                   .quantity_lots = quantity_lots,
-                   .side = side});
-      AddDepth(side, price_ticks, quantity_lots, 1);
-      break;
+  const auto side = update.side() == sbe::Side::BUY ? BookSide::kBuy : BookSide::kSell;
+  const sbe::BookAction::Value action = update.action();
+  if (action == sbe::BookAction::REDUCE || action == sbe::BookAction::REMOVE) {
+    orders_.Reduce(order_id, quantity_lots);
+    AddDepth(side, price_ticks, quantity_lots - update.oldQuantity(), quantity_lots == 0 ? -1 : 0);
+  } else {
+    if (action == sbe::BookAction::MOVE) {
+      AddDepth(side, update.oldPrice(), -update.oldQuantity(), -1);
     }
-    case sbe::BookAction::REDUCE: {
-      const FoldedOrder before = orders_.Reduce(order_id, quantity_lots);
-      AddDepth(before.side, before.price_ticks, quantity_lots - before.quantity_lots, 0);
-      break;
-    }
-    case sbe::BookAction::REMOVE: {
-      const FoldedOrder before = orders_.Remove(order_id);
-      AddDepth(before.side, before.price_ticks, -before.quantity_lots, -1);
-      break;
-    }
-    case sbe::BookAction::MOVE: {
-      const FoldedOrder before = orders_.Move(order_id, price_ticks, quantity_lots);
-      AddDepth(before.side, before.price_ticks, -before.quantity_lots, -1);
-      AddDepth(before.side, price_ticks, quantity_lots, 1);
-      break;
-    }
-    default:
-      LOCKSTEP_ASSERT(false && "a BookUpdate without a known action");
+    orders_.Join({order_id, price_ticks, quantity_lots, side});
+    AddDepth(side, price_ticks, quantity_lots, 1);
   }
   if (image) {
     HideIfCrossed();
@@ -128,14 +112,19 @@ void SymbolBook::ApplyTrade(std::span<const std::byte> message) {
   auto trade = Decode<sbe::Trade>(message);
   Next(trade.header().symbolSequence());
   const std::int64_t leaves_lots = trade.makerLeavesQuantity();
-  const FoldedOrder before = orders_.Fill(trade.makerOrderId(), leaves_lots);
-  LOCKSTEP_ASSERT(before.quantity_lots - leaves_lots == trade.quantity());
-  AddDepth(before.side, before.price_ticks, -trade.quantity(), leaves_lots == 0 ? -1 : 0);
+  orders_.Reduce(trade.makerOrderId(), leaves_lots);
+  if (is_depth_frozen_) [[unlikely]] {
+    ApplyDeferred();
+  }
+  // An auction uncrosses the book at one price, and takes its makers from the best level.
+  const auto side = trade.takerSide() == sbe::Side::BUY ? BookSide::kSell : BookSide::kBuy;
+  AddDepth(side, IsCrossed() ? BestPrice(side) : trade.price(), -trade.quantity(),
+           leaves_lots == 0 ? -1 : 0);
 }
 
 void SymbolBook::Clear() {
   symbol_sequence_ = 0;
-  orders_.Clear();
+  orders_ = {};
   depth_.Clear();
   deferred_.clear();
   is_depth_frozen_ = false;

@@ -1,4 +1,4 @@
-// One symbol's book by order and by price, built from Trade and BookUpdate events, and the symbol
+// One symbol's book by price and its resting orders, built from Trade and BookUpdate events, and the symbol
 // sequence of the last such event.
 //
 // Orders may cross while the symbol has the status AUCTION, so the book by price stays frozen until
@@ -15,10 +15,11 @@
 #include <map>
 #include <span>
 #include <utility>
+#include <vector>
 
 #include "lockstep_sbe/TradingStatus.h"
 #include "market_data/depth_fold.h"
-#include "market_data/order_book_fold.h"
+#include "market_data/resting_orders.h"
 
 namespace lockstep {
 
@@ -34,8 +35,8 @@ class SymbolBook {
   void Clear();
 
   [[nodiscard]] std::uint64_t symbol_sequence() const { return symbol_sequence_; }
-  [[nodiscard]] const OrderBookFold& orders() const { return orders_; }
-  [[nodiscard]] OrderBookFold& orders() { return orders_; }
+  // Bids, then asks, each in price-time priority. Sorts them first.
+  [[nodiscard]] std::vector<FoldedOrder> SortedOrders() const { return orders_.Sorted(); }
   [[nodiscard]] const DepthFold& depth() const { return depth_; }
   [[nodiscard]] DepthFold& depth() { return depth_; }
 
@@ -50,16 +51,17 @@ class SymbolBook {
   void AddDepth(BookSide side, std::int64_t price_ticks, std::int64_t quantity_delta_lots,
                 std::int32_t order_count_delta);
 
+  [[nodiscard]] std::int64_t BestPrice(BookSide side) const;  // 0: the side is empty
   [[nodiscard]] bool IsCrossed() const;
   void ApplyDeferred();
   void HideIfCrossed();
 
   std::uint64_t symbol_sequence_ = 0;
-  OrderBookFold orders_;
   DepthFold depth_;
   bool is_depth_frozen_ = false;
   bool is_hidden_ = false;  // by HideIfCrossed
   std::map<std::pair<BookSide, std::int64_t>, Change> deferred_;
+  mutable RestingOrders orders_;
 };
 
 }  // namespace lockstep

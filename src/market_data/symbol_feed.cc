@@ -168,7 +168,7 @@ bool SymbolFeed::MakeSnapshot(FeedKind kind, const FeedStamp& stamp, Snapshot& s
   if (kind == FeedKind::kDepth) {
     AppendDepthSnapshot(frames, stamp, symbol_sequence, book_.depth());
   } else {
-    AppendBookSnapshot(frames, stamp, symbol_sequence, book_.orders());
+    AppendBookSnapshot(frames, stamp, symbol_sequence, book_.SortedOrders());
   }
   snapshot = {.symbol_sequence = symbol_sequence,
               .frames = std::make_shared<const FrameBuffer>(std::move(frames))};

@@ -20,8 +20,8 @@
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
-#include "market_data/order_book_fold.h"
 #include "market_data/price_levels.h"
+#include "market_data/resting_orders.h"
 #include "protocol/entry.h"
 #include "testing/support/memory_snapshot.h"
 

@@ -14,7 +14,7 @@
 #include "client/command_builder.h"
 #include "engine/matching_engine.h"
 #include "market_data/events_router.h"
-#include "market_data/order_book_fold.h"
+#include "market_data/resting_orders.h"
 #include "market_data/streams/stream_publisher.h"
 #include "sequencer/state_machine_driver.h"
 

@@ -20,14 +20,6 @@ constexpr SubscriberId kAnna(1);
 constexpr SubscriberId kBert(2);
 constexpr std::int64_t kStallNs = 60'000'000'000;
 
-std::vector<FoldedOrder> OrdersOf(const OrderBookFold& fold) {
-  std::vector<FoldedOrder> orders;
-  for (const BookSide side : {BookSide::kBuy, BookSide::kSell}) {
-    fold.VisitBestFirst(side, [&](const FoldedOrder& order) { orders.push_back(order); });
-  }
-  return orders;
-}
-
 // Runs the router on the test's thread.
 class EventsRouterTest : public testing::Test {
  protected:
@@ -71,7 +63,7 @@ TEST_F(EventsRouterTest, FoldsWhatTheNaiveBookHolds) {
     RunBatches(50, 5);
     const SymbolBook* book = router_.FindBook(kSymbol);
     ASSERT_NE(book, nullptr);
-    ASSERT_EQ(OrdersOf(book->orders()), market_.Orders());
+    ASSERT_EQ(book->SortedOrders(), market_.Orders());
     ASSERT_TRUE(SameDepth(market_.Orders(), book->depth()));
     ASSERT_EQ(book->symbol_sequence(), market_.symbol_sequence());
   }

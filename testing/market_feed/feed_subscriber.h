@@ -14,7 +14,7 @@
 
 #include "market_data/depth_replica.h"
 #include "market_data/feed.h"
-#include "market_data/order_book_fold.h"
+#include "testing/support/order_book_fold.h"
 
 namespace lockstep {
 

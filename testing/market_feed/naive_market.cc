@@ -12,8 +12,8 @@
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
-#include "market_data/order_book_fold.h"
 #include "market_data/price_levels.h"
+#include "market_data/resting_orders.h"
 #include "protocol/commands.h"
 #include "testing/support/write_event.h"
 

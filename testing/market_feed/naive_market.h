@@ -14,7 +14,7 @@
 
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
-#include "market_data/order_book_fold.h"
+#include "market_data/resting_orders.h"
 
 namespace lockstep {
 

@@ -11,8 +11,8 @@
 
 #include "base/os/posix_file.h"
 #include "client/sbe_client.h"
-#include "market_data/order_book_fold.h"
 #include "sdk/feeds/received_packet.h"
+#include "testing/support/order_book_fold.h"
 
 namespace lockstep {
 

@@ -1,7 +1,7 @@
-// The book by order, built from published events: every open order with its queue position at its
+// A subscriber's book by order, built from published events: every open order with its queue position at its
 // price.
 //
-// Each mutator returns the order's previous state, which the book by price needs. The changes must
+// Each mutator returns the order's previous state. The changes must
 // come from a correct engine, in order; anything else is a bug and aborts the process. A
 // subscriber's replica, which may have missed changes, must call Contains first.
 // Shape: orders in a pool with a free list, linked in queue order; one PriceLevels per side; an
@@ -14,19 +14,11 @@
 #include <cstdint>
 #include <vector>
 
-#include "market_data/order_index.h"
 #include "market_data/price_levels.h"
+#include "market_data/resting_orders.h"
+#include "testing/support/order_index.h"
 
 namespace lockstep {
-
-struct FoldedOrder {
-  std::uint64_t order_id = 0;
-  std::int64_t price_ticks = 0;
-  std::int64_t quantity_lots = 0;  // the open quantity
-  BookSide side = BookSide::kBuy;
-
-  friend bool operator==(const FoldedOrder&, const FoldedOrder&) = default;
-};
 
 class OrderBookFold {
  public:

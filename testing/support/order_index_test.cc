@@ -1,4 +1,4 @@
-#include "market_data/order_index.h"
+#include "testing/support/order_index.h"
 
 #include <gtest/gtest.h>
 

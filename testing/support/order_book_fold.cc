@@ -1,4 +1,4 @@
-#include "market_data/order_book_fold.h"
+#include "testing/support/order_book_fold.h"
 
 #include "base/assert.h"
 
