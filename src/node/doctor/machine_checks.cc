@@ -33,6 +33,7 @@
 #include "node/config/network_path.h"
 #include "node/services/exchange_pools.h"
 #include "protocol/rules.h"
+#include "sequencer/aeron/jvm/class_archive.h"
 #include "sequencer/aeron/jvm/driver_space.h"
 #include "sequencer/aeron/jvm/java_home.h"
 #include "sequencer/aeron/jvm/socket_buffers.h"
@@ -200,7 +201,7 @@ void CheckJava(const ExchangeConfig& config, const AeronOptions& options, Checks
                  jar + " is missing: install the whole package, not only the program");
     }
   }
-  if (std::error_code ignored; !std::filesystem::exists(options.java.class_archive, ignored)) {
+  if (!HasCurrentClassArchive(options.java)) {
     checks.Add(
         CheckOutcome::kAdvice, "Java",
         fmt::format("nodes start faster after `{} cluster class-archive`", ProgramCommand()));

@@ -383,6 +383,12 @@ TEST_F(AeronSequencerTest, WritesAClassArchiveForTheNextStart) {
   java.class_archive = path;
   java.extra_options = {"-Xshare:on"};  // a mismatched archive is then fatal
   EXPECT_EQ(InChild([&] { return JavaMachine::Create(java).ok() ? 0 : 1; }), 0);
+  EXPECT_TRUE(HasCurrentClassArchive(java));
+  JavaMachineOptions upgraded = java;
+  upgraded.jars.front() = directory_.Path("newer.jar");
+  std::filesystem::copy_file(java.jars.front(), upgraded.jars.front());
+  std::ofstream(upgraded.jars.front(), std::ios::app) << "a change";
+  EXPECT_FALSE(HasCurrentClassArchive(upgraded));
   std::ofstream(path) << "not classes";
   EXPECT_NE(InChild([&] { return JavaMachine::Create(java).ok() ? 0 : 1; }), 0);
   java.extra_options.clear();

@@ -6,10 +6,15 @@
 
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <functional>
 #include <initializer_list>
+#include <span>
+#include <sstream>
 #include <system_error>
+#include <utility>
 
+#include "base/crc32c.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/posix_file.h"
@@ -22,6 +27,7 @@ namespace {
 
 // Longer than any of these processes takes, even while a build is running.
 constexpr unsigned kLimitSeconds = 180;
+constexpr const char* kChecksumsSuffix = ".jars";
 
 // Runs `work` in a child process, because a process can create only one JVM, which writes its
 // classes on exit. Returns false on failure.
@@ -61,7 +67,28 @@ Status Rehearse(const JavaMachineOptions& java, const std::string& directory) {
   return status;
 }
 
+std::string ContentsOfFile(const std::string& path) {
+  std::ostringstream contents;
+  contents << std::ifstream(path, std::ios::binary).rdbuf();
+  return std::move(contents).str();
+}
+
+std::string ChecksumsOfJars(const JavaMachineOptions& java) {
+  std::string checksums;
+  for (const std::string& jar : java.jars) {
+    const std::string bytes = ContentsOfFile(jar);
+    checksums += std::to_string(Crc32c(std::as_bytes(std::span(bytes)))) + "\n";
+  }
+  return checksums;
+}
+
 }  // namespace
+
+bool HasCurrentClassArchive(const JavaMachineOptions& java) {
+  std::error_code ignored;
+  return !java.class_archive.empty() && std::filesystem::exists(java.class_archive, ignored) &&
+         ContentsOfFile(java.class_archive + kChecksumsSuffix) == ChecksumsOfJars(java);
+}
 
 Status WriteClassArchive(JavaMachineOptions java, const std::string& path) {
   const std::string unfinished = path + ".tmp";
@@ -91,6 +118,7 @@ Status WriteClassArchive(JavaMachineOptions java, const std::string& path) {
   if (!has_written || error) {
     return {StatusCode::kIoError, "Java did not write its class archive to " + path};
   }
+  std::ofstream(path + kChecksumsSuffix) << ChecksumsOfJars(java);
   return Status::Ok();
 }
 

@@ -2,7 +2,8 @@
 // time of startup by an eighth, and by a quarter from Java 24 on.
 //
 // The archive is valid only for one Java installation and for unchanged jars at the same paths; see
-// docs/operations.md.
+// docs/operations.md. Java 25 does not notice a changed jar, and would run the archive's old classes.
+// A file beside the archive therefore has the checksums of the jars.
 #pragma once
 
 #include <string>
@@ -16,5 +17,8 @@ namespace lockstep {
 // the calling process must have only one thread and no JVM. Takes a few seconds. kIoError: nothing
 // was written; the reason is on stderr.
 [[nodiscard]] Status WriteClassArchive(JavaMachineOptions java, const std::string& path);
+
+// Whether `java.class_archive` exists, and was written for these jars.
+[[nodiscard]] bool HasCurrentClassArchive(const JavaMachineOptions& java);
 
 }  // namespace lockstep

@@ -9,6 +9,7 @@
 #include "base/assert.h"
 #include "base/logging.h"
 #include "base/threads/thread_kind.h"
+#include "sequencer/aeron/jvm/class_archive.h"
 #include "sequencer/aeron/jvm/java_home.h"
 
 namespace lockstep {
@@ -74,7 +75,7 @@ std::vector<std::string> MachineOptions(const JavaMachineOptions& options,
       !version.empty() && version.front() >= kJavaWithFinalFieldOption) {
     all.emplace_back("--enable-final-field-mutation=ALL-UNNAMED");
   }
-  if (!options.class_archive.empty() && std::filesystem::exists(options.class_archive)) {
+  if (HasCurrentClassArchive(options)) {
     all.push_back("-XX:SharedArchiveFile=" + options.class_archive);
   }
   all.insert(all.end(), options.extra_options.begin(), options.extra_options.end());
