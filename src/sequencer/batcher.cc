@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "lockstep_sbe/Tick.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -86,6 +87,8 @@ void Batcher::BuildEntry() {
   if (ring_.Empty() && TickDueInNs() > 0 && epoch == opened_epoch_) {
     return;
   }
+  const bool is_large = driver_.rules() >= kRulesOfLargeEntries;
+  builder_ = EntryBuilder(buffer_.data(), is_large ? buffer_.size() : options_.batch_limit_bytes);
   builder_.Begin(options_.origin_node, options_.boot_id, batch_sequence_ + 1, epoch);
   if (std::exchange(opened_epoch_, epoch) != epoch && options_.open_epoch) [[unlikely]] {
     options_.open_epoch(epoch, builder_);

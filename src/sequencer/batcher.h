@@ -38,7 +38,7 @@ struct BatcherOptions {
   // Differs for each run of the process. Together with batch_sequence, which counts from 1, it
   // identifies an entry of this process.
   std::uint64_t boot_id = 0;
-  // Max size of an entry, from limits::kMinBatchBytes to limits::kMaxBatchBytes.
+  // Max size of an entry before rules 10, from limits::kMinBatchBytes to limits::kMaxBatchBytes.
   std::size_t batch_limit_bytes = limits::kMaxBatchBytes;
   // Logs a Tick at least this often; each one extends the lease by `lease_ns`. 0: only when a
   // deadline is due.

@@ -56,8 +56,10 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
         &MixedFaultsTest::CutPower,  &MixedFaultsTest::BreakDisk,   &MixedFaultsTest::EmptyDisk,
         &MixedFaultsTest::DamageOne, &MixedFaultsTest::DamageOne,   &MixedFaultsTest::StallDisk,
         &MixedFaultsTest::StarveOne};
+    Burst();
     const std::string fault = (this->*kinds[OneOf(kinds.size())])(member);
     fmt::print("{} ms, node {}: {}\n", NowMs(), member, fault);
+    Burst();
     std::this_thread::sleep_for(milliseconds(OneOf(1'200)));
     // Some nodes restart while the other faults are still active.
     if (stopped_.contains(member) && OneOf(2) == 0) {

@@ -114,7 +114,7 @@ Status PrivateNetwork::Join() {
   for (std::size_t host = 0; status.ok() && host < hosts_.size(); ++host) {
     status = RunOn(static_cast<int>(host), "set -e; ip link set lo up; ip address add " +
                                                hosts_[host].address +
-                                               "/24 dev eth0; ip link set eth0 up");
+                                               "/24 dev eth0; ip link set eth0 up gso_max_segs 1");
   }
   return status;
 }

@@ -3,7 +3,7 @@
 // they disappear with their last process, however the test ends.
 //
 // Addresses: as in deploy/node.toml, 10.0.0.1 and so on; the outsider has 10.0.0.99 and the test
-// 10.0.0.254. The MTU is 1,500, as in an ordinary network.
+// 10.0.0.254. The MTU is 1,500, and each packet travels alone, as in an ordinary network.
 // Threads: only the creating thread. Threads that it starts inherit its namespace.
 #pragma once
 

@@ -281,6 +281,12 @@ void ClusterTest::SetRate(double orders_per_second_each) {
   }
 }
 
+void ClusterTest::Burst() {
+  for (const auto& trader : traders_) {
+    trader->Burst();
+  }
+}
+
 void ClusterTest::LetTradersCatchUp(int member) {
   for (const auto& trader : traders_) {
     ReadEventsFrom(member, *trader);

@@ -51,6 +51,8 @@ class ClusterTest : public ::testing::Test {
   // Starts two traders on each of the two accounts and waits until each has received a response.
   void StartTraders(double orders_per_second_each = 100);
   void SetRate(double orders_per_second_each);
+  // Makes the traders send enough at once for log entries of several datagrams.
+  void Burst();
   [[nodiscard]] std::uint64_t Acknowledged() const;
   // Waits until this many more commands have been acknowledged.
   void AwaitAcknowledged(std::uint64_t more);

@@ -106,6 +106,9 @@ void ClusterTrader::SubmitDue() {
   const std::int64_t now_ns = clock_.MonotonicNs();
   const auto gap_ns =
       static_cast<std::int64_t>(static_cast<double>(kNsPerSecond) / orders_per_second_.load());
+  if (is_burst_due_.exchange(false)) {
+    next_order_ns_ -= static_cast<std::int64_t>(kMaxInFlight) * gap_ns;
+  }
   while (now_ns >= next_order_ns_ && client_.in_flight() < kMaxInFlight) {
     const auto command = RandomOrderCommand(random_, commands_, ledger_);
     submitted_ns_.push_back(now_ns);

@@ -45,6 +45,8 @@ class ClusterTrader {
 
   // Any thread may call this.
   void SetRate(double orders_per_second) { orders_per_second_.store(orders_per_second); }
+  // Sends as many commands at once as may be in flight.
+  void Burst() { is_burst_due_.store(true); }
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_.load(); }
   // The longest time from sending a command to receiving its response.
   [[nodiscard]] std::int64_t longest_wait_ns() const { return longest_wait_ns_.load(); }
@@ -79,6 +81,7 @@ class ClusterTrader {
   std::atomic<double> orders_per_second_;
   std::atomic<std::uint64_t> acknowledged_{0};
   std::atomic<std::int64_t> longest_wait_ns_{0};
+  std::atomic<bool> is_burst_due_{false};
   std::atomic<bool> stopping_{false};
   std::atomic<bool> is_abandoned_{false};
   std::thread thread_;

@@ -14,7 +14,7 @@ mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 ! grep -q test_fatal_entry <<<"$chosen" || targets+=(lockstep_poisoned)
 ! grep -q /test_ports <<<"$chosen" || targets+=(sdk_driver)
 ! grep -q test_market_makers <<<"$chosen" || targets+=(sdk_market_maker)
-! grep -qE "test_postgres_example|test_busy_migration" <<<"$chosen" || targets+=(sdk_order_flow)
+! grep -qE "test_postgres_example|test_busy_migration|test_history_upgrade" <<<"$chosen" || targets+=(sdk_order_flow)
 [[ $1 != all && $1 != rest && $1 != soak ]] || targets=(all)
 ! grep -q test_engine_library <<<"$chosen" || targets+=(lockstep_engine_shared)
 if grep -q / <<<"$chosen"; then

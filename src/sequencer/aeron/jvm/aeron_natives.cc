@@ -1,6 +1,8 @@
 #include "sequencer/aeron/jvm/aeron_natives.h"
 
 #include <jni.h>
+#include <netinet/udp.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
@@ -52,6 +54,9 @@ void JNICALL OnArchiveThread(JNIEnv* /*env*/, jclass /*type*/) {
 }
 void JNICALL WatchSocket(JNIEnv* /*env*/, jclass /*type*/, jint fd, jint port) {
   host.threads->WatchSocket(fd, static_cast<std::uint16_t>(port));
+}
+jboolean JNICALL SetSegmentBytes(JNIEnv* /*env*/, jclass /*type*/, jint fd, jint bytes) {
+  return setsockopt(fd, SOL_UDP, UDP_SEGMENT, &bytes, sizeof(bytes)) == 0 ? JNI_TRUE : JNI_FALSE;
 }
 jlong JNICALL ReadablePorts(JNIEnv* /*env*/, jclass /*type*/) {
   return static_cast<jlong>(host.threads->ReadablePorts());
@@ -121,6 +126,7 @@ Status BindNatives(JNIEnv* env) {
       Native("onIoThread", "()V", &OnIoThread),
       Native("onArchiveThread", "()V", &OnArchiveThread),
       Native("watchSocket", "(II)V", &WatchSocket),
+      Native("setSegmentBytes", "(II)Z", &SetSegmentBytes),
       Native("readablePorts", "()J", &ReadablePorts),
       Native("wakeIo", "()V", &WakeIo),
       Native("wakeConsensus", "()V", &WakeConsensus),

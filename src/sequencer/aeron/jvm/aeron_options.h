@@ -70,8 +70,8 @@ struct AeronOptions {
   // directory below /dev/shm whose name is derived from the data directory.
   std::string driver_directory;
   AeronTimeouts timeouts;
-  // Size of the datagrams between members; a multiple of 32. The max entry is kAeronHeaderBytes
-  // smaller, so that an entry is never fragmented.
+  // Size of the datagrams between members; a multiple of 32. Before rules 10, the max entry is
+  // kAeronHeaderBytes smaller, so that an entry is never fragmented.
   std::size_t mtu = 8'192;
   std::size_t log_term_bytes = std::size_t{16} << 20U;
   std::size_t segment_bytes = std::size_t{64} << 20U;

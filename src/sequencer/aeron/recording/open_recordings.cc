@@ -65,12 +65,6 @@ struct Descriptor {
 static_assert(sizeof(Descriptor) == 112);
 constexpr std::int64_t kDescriptorHeaderBytes = 32;
 
-// Whether the frame contains a whole log entry after a SessionMessageHeader.
-bool IsEntryFrame(const AeronFrame& header, std::span<const std::byte> frame) {
-  return header.flags == AeronFrame::kUnfragmented && frame.size() >= kAeronHeaderBytes &&
-         ReadMessageHeader(frame.subspan(sizeof(header))).template_id == kAeronSessionMessage;
-}
-
 bool IsZero(std::span<const std::byte> bytes) {
   return std::ranges::all_of(bytes, [](std::byte byte) { return byte == std::byte{0}; });
 }
@@ -110,6 +104,7 @@ class Segment {
       }
       header = next;
       last = at;
+      NoteFrame(header, at);
       at += AlignedUp(header.length, AeronFrame::kAlignment);
     }
     if (at != last) {
@@ -145,6 +140,7 @@ class Segment {
         return base_ + at;
       }
       last = header;
+      NoteFrame(header, at);
     }
     return base_ + at == until ? Result<std::int64_t>(until) : Damaged(until - base_);
   }
@@ -229,6 +225,24 @@ class Segment {
     return header.type != AeronFrame::kPadding && offset + header.length > file_bytes_;
   }
 
+  void NoteFrame(const AeronFrame& header, std::int64_t offset) {
+    message_at_ = (header.flags & AeronFrame::kFirstFragment) != 0 ? offset : message_at_;
+  }
+
+  // Joins the last message's fragments, of which the last is at `offset`. No message spans two files.
+  [[nodiscard]] Result<std::vector<std::byte>> ReadMessage(std::int64_t offset) const {
+    std::vector<std::byte> message;
+    AeronFrame header{};
+    for (std::int64_t at = message_at_; at >= 0 && at <= offset; at += header.AlignedLength()) {
+      LOCKSTEP_RETURN_IF_ERROR(Read(std::as_writable_bytes(std::span(&header, 1)), at));
+      const std::size_t begin = message.size();
+      message.resize(begin + static_cast<std::size_t>(header.length) - sizeof(header));
+      LOCKSTEP_RETURN_IF_ERROR(
+          Read(std::span(message).subspan(begin), at + std::int64_t{sizeof(header)}));
+    }
+    return message;
+  }
+
   // Whether the last frame is complete: see open_recordings.h.
   [[nodiscard]] Result<bool> IsComplete(const AeronFrame& header, std::int64_t offset) const {
     // For padding, the archive writes only the header.
@@ -241,8 +255,12 @@ class Segment {
     std::vector<std::byte> bytes(static_cast<std::size_t>(header.length));
     LOCKSTEP_RETURN_IF_ERROR(Read(bytes, offset));
     const std::span<const std::byte> frame(bytes);
-    const bool is_entry = IsEntryFrame(header, frame);
-    const auto logged = is_entry ? frame.subspan(kAeronHeaderBytes) : frame.first(0);
+    constexpr std::size_t kSessionHeaderBytes = kAeronHeaderBytes - sizeof(AeronFrame);
+    const bool ends_message = (header.flags & AeronFrame::kLastFragment) != 0;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto message, ReadMessage(offset));
+    const bool is_entry = ends_message && message.size() >= kSessionHeaderBytes &&
+                          ReadMessageHeader(message).template_id == kAeronSessionMessage;
+    const auto logged = std::span(message).subspan(is_entry ? kSessionHeaderBytes : message.size());
     const auto unpacker = std::make_unique<EntryUnpacker>();
     const auto entry = unpacker->Unpack(logged);
     if (is_entry && (!entry || HasChecksum(logged))) {
@@ -253,7 +271,7 @@ class Segment {
     if (boundary <= offset || !IsZero(frame.subspan(static_cast<std::size_t>(boundary - offset)))) {
       return true;
     }
-    if (IsHole(boundary) || IsZero(frame.subspan(sizeof(AeronFrame)))) {
+    if (!ends_message || IsHole(boundary) || IsZero(frame.subspan(sizeof(AeronFrame)))) {
       return false;
     }
     // An unpacked entry, or one of Aeron's own messages, may legitimately end with zeros.
@@ -326,6 +344,7 @@ class Segment {
   std::int64_t base_;
   std::vector<std::byte> piece_;
   std::int64_t piece_at_ = 0;
+  std::int64_t message_at_ = -1;  // offset of the last first fragment that a search has passed
 };
 
 // ---- a recording ----

@@ -10,6 +10,7 @@
 // frame is incomplete if all its bytes after its last page boundary are zero, and one of these is
 // true:
 // - The file has a hole there, so nothing was ever written.
+// - Further fragments of its entry would follow, so this copy has acknowledged nothing.
 // - The frame is an entry without a checksum, and EntryPacker would have written different bytes.
 // Otherwise the frame is complete and must be kept: after a kill of all nodes it may be the only
 // copy of an acknowledged order.

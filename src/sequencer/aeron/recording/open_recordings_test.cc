@@ -11,12 +11,14 @@
 #include <fstream>
 #include <iterator>
 #include <random>
+#include <ranges>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "lockstep_sbe/NewOrder.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/aeron/recording/aeron_frame.h"
 #include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/aeron/recording/torn_write_for_test.h"
 #include "testing/support/temporary_directory.h"
@@ -68,13 +70,14 @@ class OpenRecordingsTest : public testing::Test {
   }
 
   // Writes a frame as the archive does. An empty message writes padding up to the end of the term.
-  RecordedFrame Append(std::span<const std::byte> message) {
+  RecordedFrame Append(std::span<const std::byte> message,
+                       std::uint8_t flags = AeronFrame::kUnfragmented) {
     const std::int64_t term_offset = at_ % kTermBytes;
     std::vector<std::byte> frame(32 + message.size());
     const std::int64_t length =
         message.empty() ? kTermBytes - term_offset : static_cast<std::int64_t>(frame.size());
     PutInt(frame, 0, static_cast<std::int32_t>(length));
-    PutInt(frame, 5, std::uint8_t{0xC0});
+    PutInt(frame, 5, flags);
     PutInt(frame, 6, static_cast<std::uint16_t>(message.empty() ? 0 : 1));
     PutInt(frame, 8, static_cast<std::int32_t>(term_offset));
     PutInt(frame, 20, static_cast<std::int32_t>(kFirstTerm + at_ / kTermBytes));
@@ -97,8 +100,9 @@ class OpenRecordingsTest : public testing::Test {
                static_cast<std::streamsize>(bytes.size()));
   }
 
+  // Returns its last frame.
   RecordedFrame AppendEntry(int orders, std::uint32_t form) {
-    std::array<std::byte, limits::kMinBatchBytes> buffer{};
+    std::array<std::byte, limits::kMaxBatchBytes> buffer{};
     EntryBuilder builder(buffer.data(), buffer.size());
     builder.Begin(1, 17, random_());
     for (int i = 0; i < orders; ++i) {
@@ -119,7 +123,15 @@ class OpenRecordingsTest : public testing::Test {
     PutInt(message, 2, std::uint16_t{1});  // SessionMessageHeader
     PutInt(message, 4, std::uint16_t{111});
     message.insert(message.end(), logged.begin(), logged.end());
-    return Append(message);
+    RecordedFrame last;
+    for (std::size_t at = 0; at < message.size(); at += limits::kMinBatchBytes + 32) {
+      const std::size_t bytes = std::min(message.size() - at, limits::kMinBatchBytes + 32);
+      last = Append(std::span(message).subspan(at, bytes),
+                    static_cast<std::uint8_t>(
+                        (at == 0 ? AeronFrame::kFirstFragment : 0) |
+                        (at + bytes == message.size() ? AeronFrame::kLastFragment : 0)));
+    }
+    return last;
   }
 
   // Writes a log that fills most of three terms, so that it is read in several chunks.
@@ -215,6 +227,23 @@ TEST_F(OpenRecordingsTest, AChecksumDistinguishesZerosFromMissingData) {
       ASSERT_EQ(EndFound(), frame->begin);
       ++torn;
     }
+  }
+}
+
+// A copy of the file has zeros where the original has a hole.
+TEST_F(OpenRecordingsTest, ATornFragmentIsLeftOutAndAWholeOneIsKept) {
+  while (at_ < 20 * kPage) {
+    AppendEntry(60, 1);
+  }
+  const std::vector<RecordedFrame> frames = FramesOf(SegmentPath(0));
+  ASSERT_GT(frames.size(), 40U);
+  for (const RecordedFrame& frame : std::views::reverse(frames)) {
+    ASSERT_EQ(EndFound(), frame.end);
+    if (const std::int64_t boundary = frame.PageBoundary(); boundary != 0) {
+      WriteFile(SegmentPath(0), boundary, std::vector<std::byte>(kPage));
+      ASSERT_EQ(EndFound(), frame.begin);
+    }
+    EndWriteAt(frame.begin);
   }
 }
 

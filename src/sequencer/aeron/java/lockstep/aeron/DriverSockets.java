@@ -19,8 +19,9 @@ import java.util.List;
  * <p>Threads: the one that runs the driver.
  */
 final class DriverSockets {
+  private static Field descriptor;
+
   private final List<Selector> selectors = new ArrayList<>();
-  private Field descriptor;
   private boolean hasNew = true;
 
   /** The driver asks for a port whenever it opens a socket. */
@@ -45,6 +46,7 @@ final class DriverSockets {
   }
 
   MediaDriver launch(final MediaDriver.Context context) throws ReflectiveOperationException {
+    descriptor = Internals.field(Class.forName("sun.nio.ch.DatagramChannelImpl"), "fdVal");
     final MediaDriver driver =
         MediaDriver.launch(
             context
@@ -53,12 +55,19 @@ final class DriverSockets {
     for (final String name : List.of("dataTransportPoller", "controlTransportPoller")) {
       selectors.add((Selector) Internals.valueOf(Internals.valueOf(context, name), "selector"));
     }
-    descriptor = Internals.field(Class.forName("sun.nio.ch.DatagramChannelImpl"), "fdVal");
     return driver;
   }
 
+  static int descriptorOf(final DatagramChannel channel) {
+    try {
+      return descriptor.getInt(channel);
+    } catch (final IllegalAccessException ex) {
+      throw new IllegalStateException(ex);
+    }
+  }
+
   /** Call this between the driver's duty cycles. */
-  void reportNew() throws IllegalAccessException {
+  void reportNew() {
     if (!hasNew) {
       return;
     }
@@ -66,7 +75,7 @@ final class DriverSockets {
     for (final Selector selector : selectors) {
       for (final SelectionKey key : selector.keys()) {
         if (key.isValid() && key.channel() instanceof DatagramChannel channel) {
-          Natives.watchSocket(descriptor.getInt(channel), QuietSockets.portOf(channel));
+          Natives.watchSocket(descriptorOf(channel), QuietSockets.portOf(channel));
         }
       }
     }

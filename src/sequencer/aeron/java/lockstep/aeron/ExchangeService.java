@@ -118,7 +118,7 @@ final class ExchangeService extends QuietService {
       Natives.onEntry(buffer.addressOffset() + offset, length, header.position(), timestamp);
       return;
     }
-    // Our entries fit into one fragment. An entry from a member with a larger MTU may not.
+    // Aeron joins the fragments of a large entry on the heap.
     if (assembled.capacity() < length) {
       assembled = new UnsafeBuffer(ByteBuffer.allocateDirect(length));
     }

@@ -26,6 +26,8 @@ final class Ingress {
   static final long BACK_PRESSURED = -1;
 
   private static final int INGRESS_STREAM = AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
+  // The largest entry and Aeron's two headers. The module splits an entry to fit the log's MTU.
+  private static final int MAX_FRAME_BYTES = 8192 + 64;
   private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
   private final Aeron aeron;
@@ -44,7 +46,7 @@ final class Ingress {
     this.aeron = aeron;
     this.idle = idle;
     ipcChannel = "aeron:ipc?term-length=" + termBytes;
-    publication = aeron.addExclusivePublication(ipcChannel, INGRESS_STREAM);
+    publication = aeron.addExclusivePublication(ipcChannel + "|mtu=" + MAX_FRAME_BYTES, INGRESS_STREAM);
     header.wrapAndApplyHeader(
         new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH]), 0, new MessageHeaderEncoder());
   }

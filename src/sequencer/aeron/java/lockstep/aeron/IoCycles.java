@@ -59,20 +59,23 @@ final class IoCycles {
   }
 
   private int runCycle(final boolean isFailover) {
-    try {
-      if (isFailover) {
+    if (isFailover) {
+      try {
         setupRetries.hurry();
+      } catch (final IllegalAccessException ex) {
+        throw new IllegalStateException(ex);
       }
-      QuietSockets.readable = Natives.readablePorts();
-      driverTurns.begin(isBusy() && QuietSockets.readable != 0);
-      final int work = cycle.getAsInt();
-      sockets.reportNew();
-      if (driver.isClosed() || work < 0) {
-        Natives.report("the media driver or the archive has stopped", true);
-      }
-      return work;
-    } catch (final IllegalAccessException ex) {
-      throw new IllegalStateException(ex);
     }
+    QuietSockets.readable = Natives.readablePorts();
+    driverTurns.begin(isBusy() && QuietSockets.readable != 0);
+    final int work = cycle.getAsInt();
+    if (work == 0 && QuietSockets.logSends != null) {
+      QuietSockets.logSends.flush();
+    }
+    sockets.reportNew();
+    if (driver.isClosed() || work < 0) {
+      Natives.report("the media driver or the archive has stopped", true);
+    }
+    return work;
   }
 }

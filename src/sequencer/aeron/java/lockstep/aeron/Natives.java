@@ -19,6 +19,9 @@ final class Natives {
    */
   static native long readablePorts();
 
+  /** Sets UDP_SEGMENT on the socket; 0 turns it off. False: the kernel has refused. */
+  static native boolean setSegmentBytes(int descriptor, int bytes);
+
   /** Service thread: sleeps until an entry or a query arrives, or another thread wakes it. */
   static native void waitForCommits();
 

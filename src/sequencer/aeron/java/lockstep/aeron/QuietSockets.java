@@ -25,6 +25,9 @@ final class QuietSockets {
    */
   static long readable = -1;
 
+  /** Sends the leader's log; null while there is none. */
+  static SegmentedSends logSends;
+
   private QuietSockets() {}
 
   static MediaDriver.Context use(final MediaDriver.Context context) {
@@ -75,6 +78,7 @@ final class QuietSockets {
 
   private static final class Sending extends SendChannelEndpoint {
     private int port;
+    private SegmentedSends segmented;
 
     Sending(
         final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
@@ -85,6 +89,23 @@ final class QuietSockets {
     public void openDatagramChannel(final AtomicCounter status) {
       super.openDatagramChannel(status);
       port = portOf(receiveDatagramChannel);
+      if (udpChannel().isManualControlMode()) { // only the log has several destinations
+        segmented = new SegmentedSends(DriverSockets.descriptorOf(sendDatagramChannel), super::send);
+        logSends = segmented;
+      }
+    }
+
+    @Override
+    public int send(final ByteBuffer buffer) {
+      return segmented == null ? super.send(buffer) : segmented.send(buffer);
+    }
+
+    @Override
+    public void close() {
+      if (segmented != null && logSends == segmented) {
+        logSends = null;
+      }
+      super.close();
     }
 
     @Override

@@ -152,7 +152,7 @@ final class Rehearsal {
       while (context.electionStateCounter().get() != ElectionState.CLOSED.code()) {
         dutyCycle(consensus);
       }
-      final Ingress ingress = new Ingress(context.aeron(), TERM_BYTES, context.idleStrategy());
+      final Ingress ingress = new Ingress(context.aeron(), 2 * TERM_BYTES, context.idleStrategy());
       service.openSession = ExchangeService.NO_SESSION;
       while (service.openSession == ExchangeService.NO_SESSION) {
         ingress.connect();
