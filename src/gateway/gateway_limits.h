@@ -18,7 +18,7 @@ inline constexpr std::size_t kMaxLoopBacklogBytes = std::size_t{1} << 30U;
 // How often a gateway checks its timeouts. They are all longer, and idle wake-ups cost CPU.
 inline constexpr std::chrono::milliseconds kGatewayTick{50};
 // How often a loop reads the event ring while no client waits for events.
-inline constexpr std::chrono::milliseconds kGatewayDoze{2};
+inline constexpr std::chrono::milliseconds kGatewayDoze{10};
 
 struct GatewayLimits {
   // ---- connections ----

@@ -24,24 +24,28 @@ bool Accumulate(std::uint64_t& magnitude, char digit) {
 
 }  // namespace
 
-void AppendDecimal(std::string& out, std::int64_t units, int scale) {
+std::string_view FormatDecimal(std::int64_t units, int scale, DecimalBuffer& buffer) {
   LOCKSTEP_ASSERT(scale >= 0 && scale <= limits::kMaxPriceScale);
-  std::uint64_t magnitude = static_cast<std::uint64_t>(units);
-  if (units < 0) {
-    out.push_back('-');
-    magnitude = ~magnitude + 1;
-  }
+  const auto bits = static_cast<std::uint64_t>(units);
   // The digits go between zeros, and then the point is inserted. That needs no slow division.
   constexpr std::size_t kDecimals = limits::kMaxPriceScale;
   constexpr std::size_t kMaxDigits = 20;
-  std::array<char, 48> text{};
-  text.fill('0');
-  char* const digits = text.data() + kDecimals + 1;
-  char* const point = std::to_chars(digits, digits + kMaxDigits, magnitude).ptr - scale;
+  buffer.fill('0');
+  char* const digits = buffer.data() + kDecimals + 1;
+  char* const point =
+      std::to_chars(digits, digits + kMaxDigits, units < 0 ? ~bits + 1 : bits).ptr - scale;
   std::memmove(point + 1, point, kDecimals);
   *point = '.';
-  const char* const first = std::min(digits, point - 1);
-  out.append(first, static_cast<std::size_t>(point - first + 1 + std::max(scale, kTextDecimals)));
+  char* first = std::min(digits, point - 1);
+  if (units < 0) {
+    *--first = '-';
+  }
+  return {first, point + 1 + std::max(scale, kTextDecimals)};
+}
+
+void AppendDecimal(std::string& out, std::int64_t units, int scale) {
+  DecimalBuffer buffer;
+  out += FormatDecimal(units, scale, buffer);
 }
 
 std::string DecimalText(std::int64_t units, int scale) {

@@ -5,6 +5,7 @@
 // 10^-scale. Clients compare text, so it has exactly eight decimals, or `scale` if that is more.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -15,6 +16,9 @@ inline constexpr int kTextDecimals = 8;
 
 // Appends `units` of 10^-scale: 150 at scale 2 becomes "1.50000000".
 void AppendDecimal(std::string& out, std::int64_t units, int scale);
+// The same text, as a view into `buffer`.
+using DecimalBuffer = std::array<char, 48>;
+[[nodiscard]] std::string_view FormatDecimal(std::int64_t units, int scale, DecimalBuffer& buffer);
 [[nodiscard]] std::string DecimalText(std::int64_t units, int scale);
 
 enum class DecimalError : std::uint8_t {

@@ -19,7 +19,30 @@ bool IsSameName(std::string_view left, std::string_view right) {
          (left.empty() || (left.front() == right.front() && left == right));
 }
 
+std::uint64_t BitOf(std::string_view name) {
+  const std::size_t hash = name.empty()
+                               ? 0
+                               : 5 * name.size() + static_cast<std::uint8_t>(name.front()) +
+                                     3 * std::size_t{static_cast<std::uint8_t>(name.back())};
+  return std::uint64_t{1} << hash % 64;
+}
+
 }  // namespace
+
+void Parameters::Add(std::string_view name, std::string_view value) {
+  list_.push_back({.name = name, .value = value, .was_read = false});
+  names_ |= BitOf(name);
+}
+
+void Parameters::Rename(Parameter& parameter, std::string_view name) {
+  parameter.name = name;
+  names_ |= BitOf(name);
+}
+
+void Parameters::RemoveEmpty() {
+  list_.erase(std::ranges::remove(list_, std::string_view(), &Parameter::value).begin(),
+              list_.end());
+}
 
 std::optional<std::string_view> Parameters::Decode(std::string_view text) {
   std::string decoded;
@@ -70,7 +93,7 @@ std::optional<ApiError> Parameters::AddUrlEncoded(std::string_view text) {
       if (list_.size() == kMaxParameters) {
         return MakeError(ErrorKind::kTooManyParameters);
       }
-      list_.push_back({.name = *name, .value = *value, .was_read = false});
+      Add(*name, *value);
     } else if (static_cast<std::size_t>(known - list_.data()) >= earlier) {
       return MakeError(ErrorKind::kDuplicateParameter);
     }
@@ -89,7 +112,7 @@ bool Parameters::AddCopy(std::string_view name, std::string_view value) {
   }
   const std::string_view kept_name = buffers_.emplace_back(name);
   const std::string_view kept_value = buffers_.emplace_back(value);
-  list_.push_back({.name = kept_name, .value = kept_value, .was_read = false});
+  Add(kept_name, kept_value);
   return true;
 }
 
@@ -104,6 +127,9 @@ Parameters Parameters::Copy() const {
 }
 
 Parameter* Parameters::Find(std::string_view name) {
+  if ((names_ & BitOf(name)) == 0) {
+    return nullptr;
+  }
   for (Parameter& parameter : list_) {
     if (IsSameName(parameter.name, name)) {
       return &parameter;
@@ -113,8 +139,10 @@ Parameter* Parameters::Find(std::string_view name) {
 }
 
 bool Parameters::Has(std::string_view name) const {
-  return std::ranges::any_of(
-      list_, [name](const Parameter& parameter) { return IsSameName(parameter.name, name); });
+  return (names_ & BitOf(name)) != 0 &&
+         std::ranges::any_of(list_, [name](const Parameter& parameter) {
+           return IsSameName(parameter.name, name);
+         });
 }
 
 }  // namespace lockstep

@@ -7,8 +7,10 @@
 
 #include <boost/container/small_vector.hpp>
 #include <cstddef>
+#include <cstdint>
 #include <list>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -44,6 +46,10 @@ class Parameters {
   [[nodiscard]] std::optional<ApiError> AddUrlEncoded(std::string_view query,
                                                       std::string_view body);
 
+  // Adds a parameter whose text outlives the list. Requires a new name.
+  void Add(std::string_view name, std::string_view value);
+  void Rename(Parameter& parameter, std::string_view name);
+  void RemoveEmpty();
   // Adds a copy of a JSON member. Returns false if the name exists or the list is full.
   [[nodiscard]] bool AddCopy(std::string_view name, std::string_view value);
 
@@ -54,14 +60,17 @@ class Parameters {
   [[nodiscard]] Parameter* Find(std::string_view name);
   [[nodiscard]] bool Has(std::string_view name) const;
 
-  [[nodiscard]] const List& all() const { return list_; }
-  [[nodiscard]] List& all() { return list_; }
+  [[nodiscard]] std::span<const Parameter> all() const { return {list_.data(), list_.size()}; }
+  // Only Rename may change a name.
+  [[nodiscard]] std::span<Parameter> all() { return {list_.data(), list_.size()}; }
 
  private:
   // Decodes percent escapes and '+'. Empty if an escape or the UTF-8 is invalid.
   [[nodiscard]] std::optional<std::string_view> Decode(std::string_view text);
 
   List list_;
+  // Has a bit for each name. Most lookups are for parameters that the request omits.
+  std::uint64_t names_ = 0;
   // A list, so that strings keep their addresses when others are added and when this object moves.
   std::list<std::string> buffers_;
 };

@@ -1,5 +1,6 @@
 #include "net/web/request_parser.h"
 
+#include <array>
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/error.hpp>
@@ -159,7 +160,34 @@ std::size_t RequestParser::Feed(std::string_view bytes) {
   return consumed;
 }
 
+// Beast checks a target byte by byte, and the query is half of a signed request.
+std::size_t RequestParser::PutUsualLine(std::string_view bytes, boost::beast::error_code& error) {
+  constexpr std::string_view kEnd = " HTTP/1.1\r\n";
+  std::array<char, 128> rest;  // NOLINT: it is written before it is read
+  const std::string_view line = bytes.substr(0, bytes.find('\n') + 1);
+  const std::size_t mark = line.find('?');
+  if (beast_->got_some() || bytes.size() > max_header_bytes_ || !line.ends_with(kEnd) ||
+      mark >= rest.size() - kEnd.size()) {
+    return 0;
+  }
+  const std::string_view query = line.substr(mark + 1, line.size() - kEnd.size() - mark - 1);
+  if (HasByte(query, [](auto c) { return (c <= ' ') | (c == 0x7F); })) {
+    return 0;
+  }
+  line.copy(rest.data(), mark + 1);
+  kEnd.copy(&rest[mark + 1], kEnd.size());
+  beast_->put(boost::asio::buffer(rest.data(), mark + 1 + kEnd.size()), error);
+  if (has_request_line_ && (!error || error == http::error::need_more)) {
+    error = {};
+    request_.query_ = request_.Store(query);
+  }
+  return line.size();
+}
+
 std::size_t RequestParser::Put(std::string_view bytes, boost::beast::error_code& error) {
+  if (const std::size_t line_bytes = PutUsualLine(bytes, error); line_bytes != 0) {
+    return line_bytes;
+  }
   const std::size_t used = beast_->put(boost::asio::buffer(bytes.data(), bytes.size()), error);
   const auto digits = error == http::error::bad_version ? FindVersionDigits(bytes) : std::nullopt;
   if (!digits || bytes[*digits] != '1' || bytes[*digits + 2] <= '1') {

@@ -10,6 +10,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -37,23 +38,16 @@ class JsonWriter {
     BeginArray();
   }
 
-  void Key(std::string_view key) { PutPlain(key, true); }
-
-  void Value(std::string_view text) {
-    if (IsPlain(text)) {
-      return PutPlain(text, false);
-    }
-    Comma();
-    AppendQuoted(out_, text);
+  void Key(std::string_view key) {
+    Put(key, {}, false);
+    comma_ = false;
   }
+
+  void Value(std::string_view text) { PutText({}, text); }
   void Value(const char* text) { Value(std::string_view(text)); }
   void Value(const std::string& text) { Value(std::string_view(text)); }
   void Value(bool value) { Raw(value ? "true" : "false"); }
-  void Value(std::integral auto value) {
-    char text[24];
-    const auto end = std::to_chars(text, text + sizeof(text), value);
-    Raw({text, static_cast<std::size_t>(end.ptr - text)});
-  }
+  void Value(std::integral auto value) { PutInteger({}, value); }
   void Null() { Raw("null"); }
   // Appends text that is already a JSON value.
   void Raw(std::string_view value) {
@@ -61,30 +55,25 @@ class JsonWriter {
     out_.append(value);
   }
   // "1.50000000"
-  void Decimal(std::int64_t units, int scale) {
-    Comma();
-    out_.push_back('"');
-    AppendDecimal(out_, units, scale);
-    out_.push_back('"');
-  }
-  void Time(std::int64_t ns) { Value(ns / (microseconds_ ? 1'000 : 1'000'000)); }
+  void Decimal(std::int64_t units, int scale) { PutDecimal({}, units, scale); }
+  void Time(std::int64_t ns) { Value(TimeOf(ns)); }
 
-  void Field(std::string_view key, const auto& value) {
-    Key(key);
-    Value(value);
+  template <class Type>
+  void Field(std::string_view key, const Type& value) {
+    if constexpr (std::convertible_to<Type, std::string_view>) {
+      PutText(key, value);
+    } else if constexpr (std::integral<Type> && !std::same_as<Type, bool>) {
+      PutInteger(key, value);
+    } else {
+      Key(key);
+      Value(value);
+    }
   }
-  void RawField(std::string_view key, std::string_view value) {
-    Key(key);
-    Raw(value);
-  }
+  void RawField(std::string_view key, std::string_view value) { Put(key, value, false); }
   void DecimalField(std::string_view key, std::int64_t units, int scale) {
-    Key(key);
-    Decimal(units, scale);
+    PutDecimal(key, units, scale);
   }
-  void TimeField(std::string_view key, std::int64_t ns) {
-    Key(key);
-    Time(ns);
-  }
+  void TimeField(std::string_view key, std::int64_t ns) { PutInteger(key, TimeOf(ns)); }
 
   // Writes an array. `write(item)` writes the value of each element.
   void List(const auto& items, const auto& write) {
@@ -149,20 +138,50 @@ class JsonWriter {
   static bool IsPlain(std::string_view text) {
     return !HasByte(text, [](auto c) { return (c == '"') | (c == '\\') | (c < 0x20); });
   }
-  // Appends plain text in quotes, as a key or a value. One append is much cheaper than four.
-  [[gnu::flatten, gnu::noinline]] void PutPlain(std::string_view text, bool is_key) {
+  [[nodiscard]] std::int64_t TimeOf(std::int64_t ns) const {
+    return microseconds_ ? ns / 1'000 : ns / 1'000'000;
+  }
+
+  // These append a value, after its key if there is one.
+  using OptionalKey = std::optional<std::string_view>;
+  [[gnu::noinline]] void PutText(OptionalKey key, std::string_view text) {
+    if (IsPlain(text)) {
+      return Put(key, text, true);
+    }
+    Put(key, {}, false);
+    AppendQuoted(out_, text);
+  }
+  void PutInteger(OptionalKey key, std::integral auto value) {
+    char text[24];
+    Put(key, {text, std::to_chars(text, text + sizeof(text), value).ptr}, false);
+  }
+  void PutDecimal(OptionalKey key, std::int64_t units, int scale) {
+    DecimalBuffer buffer;
+    Put(key, FormatDecimal(units, scale, buffer), true);
+  }
+  // `text` must need no escapes. One append is much cheaper than several.
+  [[gnu::flatten, gnu::noinline]] void Put(OptionalKey key, std::string_view text, bool is_quoted) {
     const std::size_t begin = out_.size();
-    out_.resize_and_overwrite(begin + text.size() + 4, [&](char* data, std::size_t /*size*/) {
+    const std::size_t max_bytes = begin + key.value_or("").size() + text.size() + 6;
+    out_.resize_and_overwrite(max_bytes, [&](char* data, std::size_t /*size*/) {
       char* at = data + begin;
-      *at = ',';
-      at += comma_ ? 1 : 0;
-      *at++ = '"';
+      const auto put_if = [&at](bool is_wanted, char c) {
+        *at = c;
+        at += is_wanted ? 1 : 0;
+      };
+      put_if(comma_, ',');
+      if (key) {
+        *at++ = '"';
+        at = std::ranges::copy(*key, at).out;
+        *at++ = '"';
+        *at++ = ':';
+      }
+      put_if(is_quoted, '"');
       at = std::ranges::copy(text, at).out;
-      *at++ = '"';
-      *at = ':';
-      return static_cast<std::size_t>(at - data) + (is_key ? 1U : 0U);
+      put_if(is_quoted, '"');
+      return static_cast<std::size_t>(at - data);
     });
-    comma_ = !is_key;
+    comma_ = true;
   }
   void Open(char bracket) {
     Comma();

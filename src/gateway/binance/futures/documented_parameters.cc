@@ -125,10 +125,9 @@ std::string_view FindSpelling(std::string_view names, std::string_view name) {
 }  // namespace
 
 std::optional<ApiError> NormalizeFuturesParameters(EndpointId endpoint, Parameters& parameters) {
-  Parameters::List& all = parameters.all();
-  all.erase(std::ranges::remove(all, std::string_view(), &Parameter::value).begin(), all.end());
+  parameters.RemoveEmpty();
   const std::string_view names = DocumentedNames(endpoint);
-  for (Parameter& parameter : all) {
+  for (Parameter& parameter : parameters.all()) {
     std::string_view spelling = FindSpelling(names, parameter.name);
     if (spelling.empty()) {
       parameter.was_read = true;
@@ -139,7 +138,7 @@ std::optional<ApiError> NormalizeFuturesParameters(EndpointId endpoint, Paramete
       if (parameters.Has(spelling)) {
         return MakeError(ErrorKind::kDuplicateParameter);
       }
-      parameter.name = spelling;
+      parameters.Rename(parameter, spelling);
     }
   }
   return std::nullopt;

@@ -29,7 +29,7 @@ RestParameters::RestParameters(const Fields& fields, const ReferenceData& refere
 
 void RestParameters::Add(std::string_view name, std::string_view value) {
   if (!value.empty()) {
-    parameters_.all().push_back({.name = name, .value = value});
+    parameters_.Add(name, value);
   }
 }
 
