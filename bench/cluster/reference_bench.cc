@@ -46,15 +46,26 @@ struct ReferenceArguments {
   double seconds = 20;
   double flood_seconds = 100;  // long enough for history's compaction to begin
   int snapshot_seconds = 600;
+  bool is_sequenced = true;
   bool has_readers = true;
   bool has_echo = true;
   bool sets_limits = true;
 };
 
+void PrintCpu(const char* where, const std::map<std::string, double>& used, double commands) {
+  fmt::print("  CPU us per command {}: all {:.2f}", where, SumOf(used) * 1e6 / commands);
+  for (const auto& [thread, seconds] : used) {
+    if (seconds >= SumOf(used) / 100) {
+      fmt::print(", {} {:.2f}", thread, seconds * 1e6 / commands);
+    }
+  }
+  fmt::print("\n");
+}
+
 class ReferenceBench {
  public:
   explicit ReferenceBench(const ReferenceArguments& arguments)
-      : arguments_(arguments), load_(arguments.accounts) {}
+      : arguments_(arguments), load_(arguments.accounts, arguments.is_sequenced) {}
   ~ReferenceBench() {
     cluster_.reset();
     std::error_code ignored;
@@ -117,7 +128,9 @@ class ReferenceBench {
     }
     Status status = Connect();
     ReferenceReaders readers(ReadAddresses(), ReferenceLoad::SymbolNames());
+    const int leader = cluster_->Leader().value_or(0);
     const auto cpu_before = CpuSeconds();
+    const auto leader_before = CpuSecondsByThread(cluster_->pid(leader));
     const std::size_t first_line = cluster_->LineCount();
     const std::int64_t start_ns = clock_.MonotonicNs();
     const std::int64_t end_ns = start_ns + static_cast<std::int64_t>(seconds * 1e9);
@@ -143,15 +156,9 @@ class ReferenceBench {
     fmt::print("  round trip of ten commands in us: p50 {}, p99 {}, max {}\n",
                tally.round_trip_ns.Percentile(50) / kNsPerUs,
                tally.round_trip_ns.Percentile(99) / kNsPerUs, tally.round_trip_ns.Max() / kNsPerUs);
-    const auto used = UsedBetween(cpu_before, CpuSeconds());
-    const double to_us = 1e6 / commands / cluster_->size();
-    fmt::print("  CPU us per command and node: all {:.1f}", SumOf(used) * to_us);
-    for (const auto& [thread, thread_seconds] : used) {
-      if (thread_seconds >= SumOf(used) / 100) {
-        fmt::print(", {} {:.1f}", thread, thread_seconds * to_us);
-      }
-    }
-    fmt::print("\n");
+    PrintCpu("and node", UsedBetween(cpu_before, CpuSeconds()), commands * cluster_->size());
+    PrintCpu("on the first leader",
+             UsedBetween(leader_before, CpuSecondsByThread(cluster_->pid(leader))), commands);
     if (const ReferenceReaders::Tally read = readers.Stop(); arguments_.has_readers) {
       fmt::print(
           "  readers: {} queries, in us: p50 {}, p99 {}; {} stream messages; {} failure(s)\n",
@@ -221,6 +228,8 @@ void AddReferenceBench(CLI::App& bench, int& exit_code) {
       .add_option("--snapshot-seconds", arguments->snapshot_seconds,
                   "Longest time between snapshots")
       ->check(CLI::PositiveNumber);
+  command.add_flag("--sequenced,!--no-sequenced", arguments->is_sequenced,
+                   "Number the requests, as the SDK does. Otherwise they fill the request table");
   command.add_flag("--readers,!--no-readers", arguments->has_readers,
                    "Query trades and subscribe to market data on every node");
   command.add_flag("--echo,!--no-echo", arguments->has_echo, "Also measure a bare Aeron Cluster");

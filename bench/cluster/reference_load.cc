@@ -81,7 +81,8 @@ Status AwaitAdminCommands(SbeClient& client, CommandBuilder& commands) {
 
 }  // namespace
 
-ReferenceLoad::ReferenceLoad(std::size_t accounts) : traders_(accounts) {
+ReferenceLoad::ReferenceLoad(std::size_t accounts, bool is_sequenced)
+    : is_sequenced_(is_sequenced), traders_(accounts) {
   for (std::size_t number = 0; number < accounts; ++number) {
     Trader& trader = traders_[number];
     trader.account = kFirstReferenceAccount + number;
@@ -165,7 +166,9 @@ Status ReferenceLoad::Connect(const std::string& address) {
   for (Trader& trader : traders_) {
     LOCKSTEP_ASSIGN_OR_RETURN(trader.client, SbeClient::ConnectAs(address, trader.key));
     trader.commands = CommandBuilder();
-    trader.commands.UseSequencedIds();
+    if (is_sequenced_) {
+      trader.commands.UseSequencedIds();
+    }
     epoll_event event{.events = EPOLLIN, .data = {.ptr = &trader}};
     if (epoll_ctl(epoll_.get(), EPOLL_CTL_ADD, trader.client->fd(), &event) != 0) {
       return IoError(address, "epoll_ctl", errno);

@@ -40,7 +40,8 @@ class ReferenceLoad {
     Histogram round_trip_ns;     // of the bursts, until the last response
   };
 
-  explicit ReferenceLoad(std::size_t accounts = kAccounts);
+  // `is_sequenced`: false gives each request a random id, which the engine must remember.
+  explicit ReferenceLoad(std::size_t accounts = kAccounts, bool is_sequenced = true);
 
   // The busiest symbol comes first.
   [[nodiscard]] static std::vector<std::string> SymbolNames();
@@ -86,6 +87,7 @@ class ReferenceLoad {
   void OnResponse(Trader& trader, const RequestId& id, bool is_accepted);
   [[nodiscard]] Status SendAtFullSpeed(std::uint64_t bursts, std::int64_t end_ns);
 
+  const bool is_sequenced_;
   SystemClock clock_;
   std::mt19937_64 random_{std::random_device()()};
   std::vector<Trader> traders_;

@@ -20,17 +20,18 @@ constexpr double kPlannedShare = 0.7;
 
 // ---- figures from `lockstep bench` that a one-minute run on one machine cannot measure ----
 
-// Per member. From `bench cluster --parts engine`: 0.6 million orders a second on two cores.
-constexpr double kConsensusNs = 1'100;
-// That cost is spread over three threads: media driver, consensus, engine.
-constexpr double kConsensusThreads = 3;
+// What replication adds to an order, from `bench reference` with three members and with one.
+constexpr double kConsensusNs = 1'000;
+constexpr double kConsensusOnSequencerNs = 500;
+// Each loop of the binary gateway reads all events. That is this share of a lone loop's work.
+constexpr double kShareOfEveryLoop = 0.125;
 // A snapshot of a million resting orders takes 208 MB. A node keeps two snapshots, and up to
 // six more for the event stream.
 constexpr double kSnapshotBytesPerOrder = 208;
 constexpr double kSnapshots = 8;
 constexpr double kBytesPerConnection = 1'536;
-// Extra engine time for a perpetual contract order that trades.
-constexpr double kContractOrderNs = 2'000;
+// From `bench engine`: the engine's time for a futures order, in spot orders.
+constexpr double kContractOrderFactor = 2.2;
 // Includes the position's contract account and wallet (engine/perpetual/risk/risk_snapshot.h).
 constexpr double kSnapshotBytesPerPosition = 152;
 // The plan covers a market crash that liquidates half of all positions within a minute. Each
@@ -77,20 +78,21 @@ struct BusiestThread {
   double ns;
 };
 
-// `extra_engine_ns`: engine time beyond the cost of a spot order.
+// `engine_factor`: an order's engine time, in spot orders.
 BusiestThread FindBusiestThread(const MachineFigures& figures, const TargetLoad& load,
-                                double extra_engine_ns = 0) {
+                                double engine_factor = 1) {
   const double rest = load.rest_percent / 100;
-  const double consensus = load.failures == 0 ? 0 : kConsensusNs / kConsensusThreads;
+  const double consensus = load.failures == 0 ? 0 : kConsensusOnSequencerNs;
   const std::vector<BusiestThread> threads = {
       {.name = "the engine thread",
-       .ns = Mixed(figures, load, &OrderFigures::engine_ns) + consensus + extra_engine_ns},
+       .ns = Mixed(figures, load, &OrderFigures::engine_ns) * engine_factor},
       {.name = "the sequencer thread",
        .ns = Mixed(figures, load, &OrderFigures::sequencer_ns) + consensus},
       {.name = "the market data thread", .ns = Mixed(figures, load, &OrderFigures::router_ns)},
-      {.name = "the history threads", .ns = Mixed(figures, load, &OrderFigures::history_ns)},
-      {.name = "the binary gateway thread",
-       .ns = (1 - rest) * static_cast<double>(figures.sbe.gateway_ns)},
+      {.name = "the history thread", .ns = Mixed(figures, load, &OrderFigures::history_ns)},
+      {.name = "the binary gateway threads",
+       .ns = static_cast<double>(figures.sbe.gateway_ns) *
+             (kShareOfEveryLoop + (1 - rest) * (1 - kShareOfEveryLoop) / kMaxGatewayLoops)},
       {.name = "the REST gateway threads",
        .ns = rest * static_cast<double>(figures.rest.gateway_ns) / kMaxGatewayLoops}};
   return *std::ranges::max_element(threads, {}, &BusiestThread::ns);
@@ -165,7 +167,7 @@ ClusterLoad FuturesClusterLoad(const TargetLoad& load, double open_orders) {
 // The contracts share margin, so they must all be in one cluster.
 std::vector<PlannedLimit> FuturesClusterLimits(const MachineFigures& figures,
                                                const TargetLoad& load, const ClusterLoad& cluster) {
-  const BusiestThread busiest = FindBusiestThread(figures, load, kContractOrderNs);
+  const BusiestThread busiest = FindBusiestThread(figures, load, kContractOrderFactor);
   const std::string remedy = "perpetual contracts cannot be split among clusters: ";
   return {{.what = fmt::format("{} of the futures cluster, in a crash", busiest.name),
            .remedy = remedy + "use faster cores, and `threads = \"dedicated\"`",
@@ -211,9 +213,12 @@ double EngineMemory(const PoolSizes& sizes, const MachineFigures& figures,
 // Leaves the name and count empty. `messages`: per second, to subscribers or edges.
 PlannedPart PlanNode(const MachineFigures& figures, const TargetLoad& load,
                      const ClusterLoad& cluster, double messages) {
+  // The measurement ends before history's compaction begins, which costs about as much as its thread.
   const double order_ns = Mixed(figures, load, &OrderFigures::all_ns) +
+                          Mixed(figures, load, &OrderFigures::history_ns) +
                           (load.failures == 0 ? 0 : kConsensusNs) +
-                          (cluster.positions > 0 ? kContractOrderNs : 0);
+                          Mixed(figures, load, &OrderFigures::engine_ns) *
+                              (cluster.positions > 0 ? kContractOrderFactor - 1 : 0);
   const double to_members =
       2 * load.failures * LogBytesPerSecond(figures, cluster.orders_per_second);
   const double out_bits =

@@ -35,6 +35,10 @@ TEST(CapacityModel, TheBusiestThreadLimitsACluster) {
   MachineFigures slow_engine = RoundFigures();
   slow_engine.rest.engine_ns = slow_engine.sbe.engine_ns = 7'000;
   EXPECT_NEAR(MaxOrdersPerCluster(slow_engine, {.failures = 0}), 100'000, 1);
+  // Several loops share the binary gateway's work, although a lone one would be the slowest thread.
+  MachineFigures slow_gateway = RoundFigures();
+  slow_gateway.sbe.gateway_ns = 10'000;
+  EXPECT_NEAR(MaxOrdersPerCluster(slow_gateway, {.rest_percent = 0}), 140'000, 1);
 }
 
 TEST(CapacityModel, ASmallMarketNeedsOneClusterWithoutEdges) {

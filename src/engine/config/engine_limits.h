@@ -19,7 +19,7 @@ struct EngineLimits {
   std::uint32_t max_symbols = 256;
   std::uint32_t max_orders = 1U << 21;
   std::uint32_t max_account_symbols = 1U << 20;
-  std::uint32_t max_requests = 16'000'000;  // a sustained 133,000 requests per second
+  std::uint32_t max_requests = 32'000'000;  // a sustained 266,000 requests per second
   std::uint32_t max_sources = 1'024;
   // Affects only the layout of hash tables, so replicas may use different seeds. Clients do not
   // know the seed, so they cannot choose request ids that collide.
