@@ -172,10 +172,12 @@
       <validValue name="CLOSED">5</validValue>
       <validValue name="AUCTION">6</validValue>
     </enum>
-    <enum name="AccountStatus" encodingType="uint8">
+    <enum name="AccountStatus" encodingType="uint8" description="RESTRICTED and UNRESTRICTED need rules 10, and occur only in SetAccountStatus. Events show a restricted account as DISABLED">
       <validValue name="NONE">0</validValue>
       <validValue name="ACTIVE">1</validValue>
       <validValue name="DISABLED">2</validValue>
+      <validValue name="RESTRICTED">3</validValue>
+      <validValue name="UNRESTRICTED">4</validValue>
     </enum>
     <enum name="AccountTerm" encodingType="uint8" description="The setting that SetAccountTerms changes. NO_FEES removes the account's custom fees. FUTURES_FEES and NO_FUTURES_FEES need rules 9">
       <validValue name="NONE">0</validValue>
@@ -1688,7 +1690,7 @@
     <field name="dustUnits" id="6" type="int64" description="0, or below 0 after a reversal"/>
     <field name="dust" id="7" type="int64" description="In 10^-18 of the asset's smallest unit; adds to dustUnits"/>
     <field name="asset" id="8" type="uint32"/>
-    <field name="isFrozen" id="9" type="uint8" description="1: the account has a shortfall, and is disabled"/>
+    <field name="isFrozen" id="9" type="uint8" description="Not 0: the account has a shortfall, and is disabled. 2 under rules 10, where a shortfall restricts a customer"/>
     <field name="reserved8" id="10" type="uint8"/>
     <field name="reserved16" id="11" type="uint16"/>
   </sbe:message>

@@ -60,7 +60,7 @@ enum class HoldingEventType : std::uint8_t {
   kTrade,
   kFunding,
   kMarginCall,      // nothing has changed yet, but liquidation is near
-  kLiquidationFee,  // follows the trades of a liquidation
+  kLiquidationFee,  // follows the trades of a liquidation; or a haircut of a recent gain
   kTakeover,        // bankruptcy: the insurance fund took over the position
   kDeleveraging,    // auto-deleveraging: closed against the insurance fund
   kDelisting,

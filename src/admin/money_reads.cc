@@ -97,7 +97,8 @@ void WriteUncreditedFunds(JsonWriter& json, const ReferenceData& reference, cons
     json.Field("accountId", row.account.value());
     json.Field("asset", asset.name);
     json.DecimalField("amount", row.amounts.shortfall, asset.scale);
-    json.Field("frozen", row.is_frozen);
+    json.Field("frozen", row.status != DebtorStatus::kActive);
+    json.Field("restricted", row.status == DebtorStatus::kRestricted);
     const AccountId main_account = keys.MainAccountOf(row.account);
     std::vector<AccountId> others = keys.SubAccountsOf(main_account);
     others.push_back(main_account);

@@ -22,8 +22,8 @@ std::uint32_t WriteListedAccount(EngineParts& parts, AccountSlot slot, bool only
       ++rows;
     }
   };
-  // An insurance fund's account is always disabled, without being frozen.
-  if (!account.IsActive() &&
+  // An insurance fund's account is always disabled, without being frozen. Nor is a restricted one frozen.
+  if (!account.IsActive() && !(only_disabled && account.is_restricted) &&
       !(parts.perpetuals.is_open() && parts.perpetuals.state().IsFundAccount(slot))) {
     begin();
   }

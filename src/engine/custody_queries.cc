@@ -10,6 +10,7 @@
 #include "engine/state/custody_tables.h"
 #include "protocol/custody.h"
 #include "protocol/query_kind.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -68,7 +69,9 @@ QuerySummary WriteUncredited(EngineParts& parts, bool only_shortfalls, std::uint
   write_part(custody.shortfalls.rows(), [&](const TableKey& key, std::int64_t owed) {
     const AccountTable& accounts = parts.state.accounts;
     WriteCustodyBalance(events, key[0], static_cast<std::uint32_t>(key[1]), {.shortfall = owed},
-                        !accounts[accounts.Find(key[0])].IsActive());
+                        accounts[accounts.Find(key[0])].IsActive()    ? DebtorStatus::kActive
+                        : parts.state.rules() >= kRulesOfRestrictions ? DebtorStatus::kRestricted
+                                                                      : DebtorStatus::kFrozen);
   });
   if (!only_shortfalls) {
     write_part(custody.held_deposits.rows(), [&](const TableKey& /*key*/, const Payment& deposit) {

@@ -52,7 +52,8 @@ RejectReason TryOrder(EngineParts& parts, AccountSlot account, std::span<const s
   if (slot != kNoSymbol && state.migrations.IsElsewhere(codec.symbol())) {
     return RejectReason::SYMBOL_MOVES;
   }
-  if (const RejectReason reason = CheckTriedParties(state, parties); reason != RejectReason::NONE) {
+  if (const RejectReason reason = CheckTriedParties(state, parties);
+      reason != RejectReason::NONE && !parts.perpetuals.LetsClose(reason, parties, request)) {
     return reason;
   }
   const Symbol& symbol = state.symbols[slot];

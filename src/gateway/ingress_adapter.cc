@@ -25,8 +25,8 @@ bool IngressAdapter::ReserveTarget(std::span<const std::byte> command) const {
     return true;
   }
   // A freeze waits for nothing.
-  return sets_status &&
-         Decode<sbe::SetAccountStatus>(command).statusRaw() == sbe::AccountStatus::DISABLED;
+  const std::uint8_t status = sets_status ? Decode<sbe::SetAccountStatus>(command).statusRaw() : 0;
+  return status == sbe::AccountStatus::DISABLED || status == sbe::AccountStatus::RESTRICTED;
 }
 
 std::uint32_t IngressAdapter::OwnerOf(AccountId account) const {

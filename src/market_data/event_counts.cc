@@ -7,6 +7,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/Trade.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -59,11 +60,13 @@ void EventCounts::Count(std::uint16_t template_id, std::span<const std::byte> me
     }
     case sbe::HoldingUpdate::sbeTemplateId(): {
       const std::uint8_t change = Decode<sbe::HoldingUpdate>(message).changeRaw();
-      if (change == sbe::HoldingChange::LIQUIDATION_FEE) {
+      const bool is_haircut =
+          (Decode<sbe::HoldingUpdate>(message).header().flags() & kEventHaircut) != 0;
+      if (change == sbe::HoldingChange::LIQUIDATION_FEE && !is_haircut) {
         Add(Kind::kLiquidated);
       } else if (change == sbe::HoldingChange::TAKEOVER) {
         Add(Kind::kTakenOver);
-      } else if (change == sbe::HoldingChange::DELEVERAGING) {
+      } else if (change == sbe::HoldingChange::DELEVERAGING || is_haircut) {
         Add(Kind::kDeleveraged);
       }
       break;

@@ -339,5 +339,7 @@ inline constexpr std::uint16_t kEventImage = 2;
 // Since rules 8: marks the HoldingUpdate of a takeover or deleveraging, which counts as a forced
 // order.
 inline constexpr std::uint16_t kEventForced = 4;
+// Since rules 10: marks a HoldingUpdate LIQUIDATION_FEE that is a haircut, and follows no liquidation.
+inline constexpr std::uint16_t kEventHaircut = 8;
 
 }  // namespace lockstep

@@ -268,12 +268,15 @@ CustodyBalance TakeCustodyBalance(const Codec& codec) {
           .dust = codec.dust()};
 }
 
+// What a shortfall means for the customer's accounts on other clusters. Events contain these values.
+enum class DebtorStatus : std::uint8_t { kActive, kFrozen, kRestricted };
+
 template <class Codec>
 void PutCustodyBalance(Codec& codec, std::uint32_t asset_id, const CustodyBalance& balance,
-                       bool is_frozen) {
+                       DebtorStatus status) {
   codec.withdrawing(balance.withdrawing).held(balance.held).shortfall(balance.shortfall);
   codec.dustUnits(balance.dust_units).dust(balance.dust).asset(asset_id);
-  codec.isFrozen(is_frozen ? 1 : 0).reserved8(0).reserved16(0);
+  codec.isFrozen(static_cast<std::uint8_t>(status)).reserved8(0).reserved16(0);
 }
 
 inline Payment DecodePayment(std::span<const std::byte> event) {

@@ -132,5 +132,9 @@ inline constexpr std::uint32_t kRulesOfOrderGroups = 10;
 inline constexpr std::uint32_t kRulesOfLargeEntries = 10;
 // A migration's imports stay within their sender's share of the request table.
 inline constexpr std::uint32_t kRulesOfRepeatableImports = 10;
+// A gain stays in the futures wallet until the mark has settled, and deleveraging takes only gains.
+inline constexpr std::uint32_t kRulesOfHeldGains = 10;
+// A shortfall restricts a customer, who keeps stops and can reduce positions, until it is paid.
+inline constexpr std::uint32_t kRulesOfRestrictions = 10;
 
 }  // namespace lockstep

@@ -46,7 +46,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed, Numbers numbers)
       now_ns_(random_.Between(1'700'000'000, 1'700'100'000) * kNsPerSecond),
       accounts_(random_.Chance(5) ? 150 : random_.Between(3, 12)),
       jump_rate_(random_.Pick<int>({2, 10, 40})),
-      first_rules_(random_.Pick<std::uint32_t>({6, 7, 7, 8, 8, 9, 9})) {
+      first_rules_(random_.Pick<std::uint32_t>({6, 7, 7, 8, 9, 10, 10})) {
   limits_.max_accounts = 256;
   limits_.max_orders = random_.Pick<std::uint32_t>({12, 60, 60, 60});
   limits_.max_account_symbols = random_.Pick<std::uint32_t>({12, 512, 512, 512});
@@ -88,7 +88,7 @@ ContractGenerator::Market ContractGenerator::RandomMarket(std::uint32_t id) {
 
 std::vector<Step> ContractGenerator::Opening() {
   std::vector<Message> commands = {
-      Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 9}),
+      Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 10}),
       Bytes(CreateAsset{
           .asset = 1, .name = "BTC", .scale = As<std::uint8_t>(numbers_ == Numbers::kAny ? 8 : 4)}),
       Bytes(CreateAsset{.asset = kMarginAsset, .name = "USDT", .scale = 8}),
@@ -409,7 +409,7 @@ Message ContractGenerator::AdminCommand() {
   }
   if (what < 18) {
     return Bytes(
-        ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8, 8, 9}), .known_by_all = 9});
+        ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8, 9, 10}), .known_by_all = 10});
   }
   if (what < 27) {
     return Bytes(SetPoolSizes{.orders = As<std::uint32_t>(random_.Between(10, 100))});
@@ -428,9 +428,9 @@ Message ContractGenerator::AdminCommand() {
   if (what < 850) {
     // Rules 6 allow enabling a fund's account, but leave its behaviour unspecified.
     const bool targets_fund = first_rules_ >= 7 && what < 620;
-    return Bytes(
-        SetAccountStatus{.target = targets_fund ? kFundAccounts + market.id : RandomAccount(),
-                         .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
+    return Bytes(SetAccountStatus{
+        .target = targets_fund ? kFundAccounts + market.id : RandomAccount(),
+        .status = As<std::uint8_t>(random_.Chance(85) ? 1 : random_.Between(2, 4))});
   }
   if (what < 930) {
     return Bytes(

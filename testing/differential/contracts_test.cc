@@ -14,6 +14,7 @@
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/Reject.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "testing/differential/contract_generator.h"
 #include "testing/differential/random_run.h"
@@ -36,7 +37,9 @@ void CountRule(const Message& event, RuleCounts& counts) {
   if (kind == sbe::Reject::sbeTemplateId()) {
     ++counts[sbe::RejectReason::c_str(Decode<sbe::Reject>(event).reason())];
   } else if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
-    ++counts[sbe::HoldingChange::c_str(Decode<sbe::HoldingUpdate>(event).change())];
+    auto update = Decode<sbe::HoldingUpdate>(event);
+    const bool is_haircut = (update.header().flags() & kEventHaircut) != 0;
+    ++counts[is_haircut ? "HAIRCUT" : sbe::HoldingChange::c_str(update.change())];
   } else if (kind == sbe::ExecutionReport::sbeTemplateId()) {
     ++counts[sbe::EndReason::c_str(Decode<sbe::ExecutionReport>(event).endReason())];
   } else if (kind == sbe::MarginCall::sbeTemplateId()) {
@@ -123,6 +126,7 @@ TEST(ContractDifferentialTest, EngineAndModelAgreeOnEveryEvent) {
                            "DELEVERAGING",
                            "DELISTING",
                            "LIQUIDATION_FEE",
+                           "HAIRCUT",
                            "LIQUIDATION",
                            "MARGIN_CALL",
                            "BEHIND",

@@ -80,7 +80,9 @@ std::string CustodyGenerator::AnyCommand(const model::ModelEngine& model) {
   const std::int64_t choice = random_.Between(0, 99);
   const std::int64_t account = RandomAccount();
   if (choice < 1) {
-    return LineOf({"activate_rules", {"rules", random_.Chance(95) ? 8 : 9}, {"known_by_all", 9}});
+    return LineOf({"activate_rules",
+                   {"rules", random_.Chance(92) ? 8 : random_.Between(9, 10)},
+                   {"known_by_all", 10}});
   }
   if (random_.Chance(12)) {
     return RandomNetworkCommand(model.custody());

@@ -209,7 +209,7 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
     const bool was_unsolicited = events_.SetUnsolicited(true);
     for (const auto& [id, account] : accounts_) {
       if (account.status == sbe::AccountStatus::DISABLED) {
-        CancelOrdersOf(id, {symbol}, sbe::Side::NONE, sbe::EndReason::CANCEL_ALL);
+        CancelForbiddenOrders(id, *symbol);
       }
     }
     events_.SetUnsolicited(was_unsolicited);
@@ -278,8 +278,54 @@ void ModelEngine::CreateAccount(std::span<const std::byte> command) {
   events_.AccountDefinition(ResponseAddress(), codec.newAccount(), sbe::AccountStatus::ACTIVE);
 }
 
+void ModelEngine::CancelForbiddenOrders(std::uint64_t account, Symbol& symbol) {
+  CancelOrdersOf(
+      account, {&symbol}, sbe::Side::NONE, sbe::EndReason::CANCEL_ALL,
+      IsRestricted(account) && symbol.is_contract ? OrderGroup::kInBook : OrderGroup::kAll);
+}
+
+void ModelEngine::Restrict(std::uint64_t account) {
+  accounts_.at(account).status = sbe::AccountStatus::DISABLED;
+  accounts_.at(account).is_restricted = true;
+  const Outcome outcome = outcome_;
+  const bool was_unsolicited = events_.SetUnsolicited(true);
+  for (auto& [id, symbol] : symbols_) {
+    if (AcceptsCancels(symbol)) {
+      CancelForbiddenOrders(account, symbol);
+    }
+  }
+  events_.SetUnsolicited(was_unsolicited);
+  outcome_ = outcome;
+}
+
+void ModelEngine::SetRestriction(std::uint64_t account, bool restricts) {
+  if (!accounts_.contains(account)) {
+    if (!restricts || account == 0) {
+      return Reject(UNKNOWN_ACCOUNT);
+    }
+    if (accounts_.size() >= limits_.max_accounts) {
+      return Reject(EXCHANGE_FULL);
+    }
+    AddAccount(account);
+  }
+  Account& row = accounts_.at(account);
+  if (restricts && row.status == sbe::AccountStatus::ACTIVE) {
+    Restrict(account);
+  } else if (!restricts && row.is_restricted) {
+    if (Custody(*this).Owes(account)) {
+      return Reject(HAS_SHORTFALL);
+    }
+    row.status = sbe::AccountStatus::ACTIVE;
+    row.is_restricted = false;
+  }
+  events_.AccountDefinition(ResponseAddress(), account, row.status);
+}
+
 void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::SetAccountStatus>(command);
+  if (rules_ >= 10 && (codec.statusRaw() == 3 || codec.statusRaw() == 4)) {
+    return SetRestriction(codec.targetAccount(), codec.statusRaw() == 3);
+  }
   const auto account = accounts_.find(codec.targetAccount());
   if (account == accounts_.end() && rules_ >= 2 && codec.targetAccount() != 0 &&
       codec.statusRaw() == sbe::AccountStatus::DISABLED) {
@@ -307,6 +353,7 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
     return Reject(INVALID_DEFINITION);
   }
   account->second.status = status;
+  account->second.is_restricted = false;
   account->second.has_dated_terms = rules_ >= 9;
   events_.AccountDefinition(ResponseAddress(), codec.targetAccount(), status);
 }

@@ -86,6 +86,9 @@ void EventWriter::PositionUpdate(const EventAddress& address, const PositionView
   if (change.is_forced) {
     event.header().flags(kEventForced);
   }
+  if (change.is_haircut) {
+    event.header().flags(kEventHaircut);
+  }
   if (change.named_side) {
     Reply(event, address);
   }

@@ -4,6 +4,7 @@
 #include <map>
 #include <ranges>
 
+#include "base/limits.h"
 #include "testing/model/contracts.h"
 
 namespace lockstep::model {
@@ -14,7 +15,9 @@ Wide Contracts::DeficitOf(std::uint32_t id) const {
   if (!futures_.has_safeguards) {
     return std::max<Wide>(0, missing);
   }
-  const Wide loss = std::min(-ledger_.Profit(fund), -ledger_.Gain(fund));
+  const Wide loss =
+      std::min({-ledger_.Profit(fund), -ledger_.Gain(fund),
+                futures_.holds_gains ? std::max<Wide>(0, -ledger_.RecentGain(fund)) : kHuge});
   const Wide new_debt = missing - futures_.contracts.at(id).old_debt;
   return std::max<Wide>({0, std::min(missing, loss), std::min(new_debt, loss + 100)});
 }
@@ -23,6 +26,27 @@ Wide Contracts::DebtOf(std::uint32_t id) const {
   const PositionKey fund{FundOf(id), id};
   const Wide profit = std::max<Wide>(0, ledger_.Profit(fund));
   return std::max<Wide>(0, profit - ledger_.HealthOf({fund.holder}).equity);
+}
+
+bool Contracts::RecoverDeficit(std::uint32_t id) {
+  const PositionKey fund{FundOf(id), id};
+  const auto deleverage = [&](Spared spared) {
+    const std::int64_t lots = std::abs(ledger_.PositionOf(fund).lots);
+    return lots != 0 && DeficitOf(id) != 0 && Deleverage(id, lots, spared);
+  };
+  const auto uncovered = [&] {
+    return std::min(-ledger_.HealthOf({fund.holder}).equity - futures_.contracts.at(id).old_debt,
+                    -ledger_.RecentGain(fund));
+  };
+  if (deleverage(futures_.holds_gains ? Spared::kAllButGains : Spared::kNobody)) {
+    return true;
+  }
+  if (!futures_.holds_gains || uncovered() <= 0) {
+    return false;
+  }
+  ranked_ += 1'024;
+  return TakeHaircuts(id, uncovered(), true) || TakeHaircuts(id, uncovered(), false) ||
+         deleverage(Spared::kNobody);
 }
 
 void Contracts::RunFund(std::uint32_t id) {
@@ -41,13 +65,17 @@ void Contracts::RunFund(std::uint32_t id) {
   while (SendForcedOrder(fund, std::abs(position.lots), limit()) != 0 && futures_.is_fair &&
          position.lots != 0) {
   }
-  const bool is_in_debt = futures_.has_safeguards && DebtOf(id) != 0;
-  const Wide kept = is_in_debt ? 0
-                               : (futures_.is_fair ? 10 : 5) * equity() * ledger_.UnitOf(id) /
-                                     futures_.contracts.at(id).mark;
-  if (std::abs(position.lots) > kept) {
-    Deleverage(id, Narrow(std::abs(position.lots) - kept));
+  if (ExcessOf(id) > 0) {
+    Deleverage(id, Narrow(ExcessOf(id)), Spared::kEarlyTrades);
   }
+}
+
+Wide Contracts::ExcessOf(std::uint32_t id) const {
+  const Wide equity = futures_.has_safeguards && DebtOf(id) != 0
+                          ? 0
+                          : std::max<Wide>(0, ledger_.HealthOf({FundOf(id)}).equity);
+  return std::abs(ledger_.PositionOf({FundOf(id), id}).lots) -
+         (futures_.is_fair ? 10 : 5) * equity * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
 }
 
 std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t fund_lots) {
@@ -67,7 +95,7 @@ std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t
   return ranked;
 }
 
-bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
+bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted, Spared spared) {
   const PositionKey fund{FundOf(id), id};
   const std::int64_t fund_lots = ledger_.PositionOf(fund).lots;
   const Wide deficit = DeficitOf(id);
@@ -81,13 +109,22 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
     const Wide above_mark = price_of(lots) - lots * mark / ledger_.UnitOf(id);
     return fund_lots > 0 ? above_mark : -above_mark;
   };
+  const auto exceeds_gain = [&](const PositionKey& key, std::int64_t lots) {
+    const Wide gain = ledger_.RecentGain(key) + ledger_.UnsettledOf(key).carried;
+    return spared == Spared::kEarlyTrades
+               ? -ledger_.UnsettledOf(key).carried * limits::kPpm >
+                     Absolute(ledger_.Value(id, ledger_.PositionOf(key).lots)) *
+                         contract.tiers.front().maintenance_ppm
+               : spared == Spared::kAllButGains &&
+                     (gain <= 0 || loss_of(lots, contract.mark) > gain + 200);
+  };
   const auto capacity_of = [&](const PositionKey& key) {
     const std::int64_t held = std::abs(ledger_.PositionOf(key).lots);
     const Health health = ledger_.HealthOf(ledger_.MarginGroupOf(key));
     const auto is_too_much = [&](std::int64_t lots) {
-      return health.equity - loss_of(lots, contract.mark) <=
-             health.maintenance - ledger_.Maintenance(id, held) +
-                 ledger_.Maintenance(id, held - lots);
+      return exceeds_gain(key, lots) || health.equity - loss_of(lots, contract.mark) <=
+                                            health.maintenance - ledger_.Maintenance(id, held) +
+                                                ledger_.Maintenance(id, held - lots);
     };
     return is_too_much(held) ? BinarySearch(0, held, is_too_much) - 1 : held;
   };
@@ -128,13 +165,15 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
   const std::int64_t after_first = wanted;
   for (const PositionKey& key : RankedAgainst(id, fund_lots)) {
     const MarginGroup group = ledger_.MarginGroupOf(key);
-    const std::int64_t lots = std::min(wanted, std::abs(ledger_.PositionOf(key).lots));
+    const auto is_too_much = [&](std::int64_t some) { return exceeds_gain(key, some); };
+    const std::int64_t most = std::min(wanted, std::abs(ledger_.PositionOf(key).lots));
+    const std::int64_t lots = is_too_much(most) ? BinarySearch(0, most, is_too_much) - 1 : most;
     const Wide equity = ledger_.HealthOf(group).equity;
     Wide settled = equity;
     for (const PositionKey& one : ledger_.PositionsOf(group)) {
       settled -= ledger_.Gain(one);
     }
-    ranked_ += lots != 0 ? 1 : 0;
+    ranked_ += most != 0 ? 1 : 0;
     const Wide lacking =
         std::max<Wide>(0, std::min(loss_of(lots, contract.mark) - equity,
                                    loss_of(lots, contract.settled_mark) - settled));

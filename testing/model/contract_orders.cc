@@ -404,7 +404,8 @@ void Contracts::ActivateNext(Symbol& symbol) {
   order.other_id = triggered.id;
   order.placer = triggered.placer;
   const bool passes =
-      engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE &&
+      (engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE ||
+       (engine_.IsRestricted(order.account) && IsClosing(order, order.account))) &&
       !(triggered.post_only && symbol.Crosses(order.IsBuy(), order.price)) &&
       (futures_.is_fair ? IsPlaceable(symbol, order) : CheckCToD(symbol, order) == NONE) &&
       CheckFToL(symbol, order) == NONE;
@@ -445,14 +446,15 @@ OpenNotional Contracts::OpenOfBothSides(const Order& order) const {
 
 // ---- §4 ----
 
-bool Contracts::IsClosing(const OrderRequest& request) const {
+bool Contracts::IsClosing(const OrderRequest& request, std::uint64_t account) const {
   Order order;
   static_cast<OrderRequest&>(order) = request;
-  order.account = engine_.context_.account;
+  order.account = account;
   const std::int64_t closable = order.position_side > sbe::HoldingSide::SHORT
                                     ? 0
                                     : ledger_.Closable(KeyOf(order), order.IsBuy());
-  return closable != 0 && (order.IsReducing() || (!order.MayRest() && order.quantity <= closable));
+  return closable != 0 && (order.IsReducing() ||
+                           (!order.HasTrigger() && !order.MayRest() && order.quantity <= closable));
 }
 
 ModelEngine::Execution Contracts::TryOnCopy(const Symbol& symbol, const Order& taker) const {
@@ -485,7 +487,8 @@ Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& mak
                    .notional = notional,
                    .fee = futures_.has_safeguards ? std::max(own, -std::max<Wide>(0, other)) : own,
                    .is_liquidation = order.is_forced,
-                   .fee_credit = std::max<Wide>(0, std::min(own, own + other))};
+                   .fee_credit = std::max<Wide>(0, std::min(own, own + other)),
+                   .is_restricted = engine_.IsRestricted(order.account)};
   };
   return {booking(maker, maker.IsBuy(), maker_fee, taker_fee),
           booking(taker, !maker.IsBuy(), taker_fee, maker_fee)};
@@ -515,6 +518,9 @@ void Contracts::BookMatch(const Symbol& symbol, Order& maker, Order& taker, std:
     const Booking& booking = order == &maker ? match.maker : match.taker;
     const Booked booked = ledger_.Book(booking);
     order->last_match = {.profit = booked.profit, .fee = booking.fee, .funding = booked.funding};
+  }
+  if (futures_.holds_gains) {
+    CarryEarlyTrade(match);
   }
   AddExitLots(engine_.symbols_.at(symbol.id), maker.id, lots);
   AddExitLots(engine_.symbols_.at(symbol.id), taker.id, lots);

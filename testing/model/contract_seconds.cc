@@ -20,10 +20,11 @@ std::vector<std::uint32_t> Contracts::InOrder() const {
 }
 
 void Contracts::BeginEntry(bool is_new_second) {
-  if (is_new_second && !futures_.contracts.empty()) {
-    for (const std::uint32_t id : InOrder()) {
-      OnSecond(id);
-    }
+  const bool marks_wait = futures_.holds_gains && futures_.funds_wait && !futures_.is_settled;
+  for (const std::uint32_t id : is_new_second ? InOrder() : std::vector<std::uint32_t>()) {
+    OnSecond(id, marks_wait);
+  }
+  if (is_new_second && !futures_.contracts.empty() && !marks_wait) {
     futures_.waiting.splice(futures_.waiting.end(), futures_.queued);
     futures_.waiting.splice(futures_.waiting.end(), futures_.scheduled);
     futures_.is_settled = false;
@@ -49,7 +50,8 @@ void Contracts::BeginEntry(bool is_new_second) {
       }
     }
     for (auto& [id, contract] : futures_.contracts) {
-      contract.old_debt = std::min(contract.old_debt, DebtOf(id));
+      contract.old_debt =
+          HeldByFund(id) != 0 ? contract.old_debt : std::min(contract.old_debt, DebtOf(id));
     }
   }
   for (const std::uint32_t id : InOrder()) {
@@ -64,7 +66,7 @@ bool Contracts::IsHalted(const Symbol& symbol) const {
          (closes_ns == 0 || engine_.now_ns_ < closes_ns);
 }
 
-void Contracts::OnSecond(std::uint32_t id) {
+void Contracts::OnSecond(std::uint32_t id, bool marks_wait) {
   Contract& contract = futures_.contracts.at(id);
   const Symbol& symbol = engine_.symbols_.at(id);
   if (contract.is_closing || symbol.status == sbe::TradingStatus::CLOSED) {
@@ -81,8 +83,11 @@ void Contracts::OnSecond(std::uint32_t id) {
     FuturesTrial& trial = trials.at(maker.IsBuy());
     return !trial.HasCancelled(maker) && trial.CanAfford(BookingsOf(symbol, maker, {}, lots).maker);
   };
-  const PriceUpdate update = UpdatePrices(contract, symbol, engine_.now_ns_,
-                                          {futures_.has_safeguards, IsHalted(symbol), can_trade});
+  const PriceUpdate update =
+      marks_wait ? PriceUpdate{.premium = {}, .estimated_rate = EstimatedRate(contract, true)}
+                 : UpdatePrices(contract, symbol, engine_.now_ns_,
+                                {futures_.has_safeguards, IsHalted(symbol), can_trade,
+                                 futures_.holds_gains && ExcessOf(id) > 0});
   if (update.is_funded && contract.prices.last_rate != 0) {
     contract.funding_index += Wide{contract.mark} * contract.prices.last_rate;
     contract.next_visit = ledger_.OpenedAfter(id, 0);
@@ -171,10 +176,18 @@ void Contracts::CloseOffBook(const PositionKey& key, Change change, std::int64_t
   const std::int64_t held = ledger_.PositionOf(key).lots > 0 ? lots : -lots;
   const Booked booked = ledger_.Book({.key = key, .lots = -held, .notional = notional});
   if (change != sbe::HoldingChange::DELISTING) {
-    ledger_.Book({.key = {FundOf(key.contract), key.contract},
+    const PositionKey fund{FundOf(key.contract), key.contract};
+    const Wide opened = lots - std::min(lots, ledger_.Closable(fund, held > 0));
+    ledger_.Book({.key = fund,
                   .lots = held,
                   .notional = notional,
-                  .fee_credit = booked.fee_credit});
+                  .fee_credit = futures_.holds_gains ? 0 : booked.fee_credit});
+    if (futures_.holds_gains && futures_.fees > 0) {
+      const Wide paid = std::min(futures_.fees, booked.fee_credit * opened / lots);
+      futures_.fees -= paid;
+      ledger_.AddBalance(fund.holder, paid);
+      ledger_.OpenContractAccount(fund.holder, key.contract).fee_credit += paid;
+    }
   }
   ReportForced(key, {.what = change,
                      .profit = booked.profit,

@@ -2,7 +2,7 @@
 //
 // Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc and contract_exits.cc.
 // §6 and §8: contract_seconds.cc and contract_funds.cc. §7: margin_checks.cc.
-// §9: contract_queries.cc.
+// §9: contract_queries.cc. Unsettled gains and haircuts: contract_gains.cc.
 // Lifetime: the model creates a temporary instance for each call.
 #pragma once
 
@@ -39,8 +39,8 @@ class Contracts {
   // Activates the order at the front of Symbol::next.
   void ActivateNext(Symbol& symbol);
   [[nodiscard]] ModelEngine::Execution TryOnCopy(const Symbol& symbol, const Order& taker) const;
-  // Whether the sender's order may use the reserves for closing orders.
-  [[nodiscard]] bool IsClosing(const OrderRequest& request) const;
+  // Whether the order may use the reserves for closing orders, or come from a restricted account.
+  [[nodiscard]] bool IsClosing(const OrderRequest& request, std::uint64_t account) const;
   // Returns false if one of the two orders expired instead of matching.
   bool TryMatch(Symbol& symbol, Order& maker, Order& taker, std::int64_t lots);
   // Books the match, and stores its PnL, fee and funding in both orders for their reports.
@@ -51,6 +51,9 @@ class Contracts {
   void AfterResting(const Order& order);
   void AfterLeavingBook(const Order& order);
   [[nodiscard]] OpenNotional OpenOfBothSides(const Order& order) const;
+
+  // ---- contract_gains.cc ----
+  [[nodiscard]] Wide HeldByFund(std::uint32_t id) const;
 
   // ---- contract_seconds.cc ----
   void BeginEntry(bool is_new_second);
@@ -143,7 +146,7 @@ class Contracts {
   // Contract ids, in the order in which their symbols were created.
   [[nodiscard]] std::vector<std::uint32_t> InOrder() const;
   [[nodiscard]] bool IsHalted(const Symbol& symbol) const;
-  void OnSecond(std::uint32_t id);
+  void OnSecond(std::uint32_t id, bool marks_wait);
   // Both return true when no work is left.
   bool Visit(std::uint32_t id);
   bool Close(std::uint32_t id);
@@ -154,8 +157,20 @@ class Contracts {
   [[nodiscard]] Wide DebtOf(std::uint32_t id) const;
   // The auto-deleveraging (ADL) ranking of §8; at most 1,024 positions.
   [[nodiscard]] std::vector<PositionKey> RankedAgainst(std::uint32_t id, std::int64_t fund_lots);
+  // The fund's lots beyond those that it may keep; may be negative.
+  [[nodiscard]] Wide ExcessOf(std::uint32_t id) const;
+  enum class Spared : std::uint8_t { kNobody, kEarlyTrades, kAllButGains };
   // Returns true if the second pass closed any lots.
-  bool Deleverage(std::uint32_t id, std::int64_t wanted);
+  bool Deleverage(std::uint32_t id, std::int64_t wanted, Spared spared);
+  // Returns true if margin checks must follow.
+  bool RecoverDeficit(std::uint32_t id);
+  bool TakeHaircuts(std::uint32_t id, Wide due, bool counts_carried);
+  void PayHaircut(const PositionKey& key, Wide from_wallet, Wide from_margin);
+  void SurrenderGains(Holder holder);
+  // What the position takes along in a takeover.
+  [[nodiscard]] Wide OwnPnlOf(const PositionKey& key) const;
+  void CarryEarlyTrade(const Bookings& match);
+  void SettleTrades();
   // Returns false if more orders are due.
   bool ExpireOrders();
   // Closes lots without a trade, and reports the change. The insurance fund is the counterparty,

@@ -426,9 +426,10 @@ std::uint32_t Custody::QueryUncredited(bool only_shortfalls, std::uint64_t skip,
   }
   for (const CustodyState::Shortfall& owed : state_.shortfalls) {
     if (is_on_page()) {
-      engine_.events_.CustodyBalance(
-          owed.account, owed.asset, {.shortfall = owed.amount},
-          engine_.accounts_.at(owed.account).status == sbe::AccountStatus::DISABLED);
+      engine_.events_.CustodyBalance(owed.account, owed.asset, {.shortfall = owed.amount},
+                                     !IsDisabled(owed.account) ? DebtorStatus::kActive
+                                     : engine_.rules_ >= 10    ? DebtorStatus::kRestricted
+                                                               : DebtorStatus::kFrozen);
     }
   }
   for (const std::uint64_t id : state_.held) {

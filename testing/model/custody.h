@@ -37,6 +37,8 @@ class Custody {
   std::uint32_t QueryAddresses(std::uint64_t account);
   std::uint32_t QueryWithdrawals(std::uint64_t skip, std::uint32_t max_rows, bool& more);
   std::uint32_t QueryFunds();
+  // Whether any account of this account's customer has a shortfall.
+  [[nodiscard]] bool Owes(std::uint64_t account) const;
   std::uint32_t QueryUncredited(bool only_shortfalls, std::uint64_t skip, std::uint32_t max_rows,
                                 bool& more);
   std::uint32_t QueryWithdrawing(std::uint64_t account);

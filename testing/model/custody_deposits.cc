@@ -332,6 +332,16 @@ void Custody::TakeBack(const Payment& deposit, std::int64_t more) {
     engine_.assets_.at(deposit.asset).deposits_less_withdrawals -= taken;
     engine_.ApplyTransfer(deposit.account, deposit.asset, -taken, deposit.id);
   }
+  for (auto& [id, account] : engine_.accounts_) {
+    if (taken > more && account.is_restricted && !Owes(id) &&
+        engine_.CustomerOf(id) == engine_.CustomerOf(deposit.account)) {
+      account.status = sbe::AccountStatus::ACTIVE;
+      account.is_restricted = false;
+      const bool was_unsolicited = engine_.events_.SetUnsolicited(true);
+      engine_.events_.AccountDefinition({}, id, account.status);
+      engine_.events_.SetUnsolicited(was_unsolicited);
+    }
+  }
 }
 
 void Custody::Seize(const Payment& deposit, std::int64_t more) {
@@ -364,9 +374,6 @@ void Custody::Seize(const Payment& deposit, std::int64_t more) {
 }
 
 void Custody::FreezeCustomer(std::uint64_t debtor) {
-  const auto customer = [&](std::uint64_t id) {
-    return engine_.owners_.contains(id) ? engine_.owners_.at(id) : id;
-  };
   std::vector<Symbol*> symbols;
   for (auto& [id, symbol] : engine_.symbols_) {
     if (engine_.AcceptsCancels(symbol)) {
@@ -376,11 +383,15 @@ void Custody::FreezeCustomer(std::uint64_t debtor) {
   const Outcome outcome = engine_.outcome_;
   engine_.events_.SetUnsolicited(true);
   for (auto& [id, account] : engine_.accounts_) {
-    if (customer(id) == customer(debtor) && account.status == sbe::AccountStatus::ACTIVE) {
+    if (engine_.CustomerOf(id) == engine_.CustomerOf(debtor) &&
+        account.status == sbe::AccountStatus::ACTIVE) {
       account.status = sbe::AccountStatus::DISABLED;
       engine_.events_.AccountDefinition({}, id, account.status);
-      engine_.CancelOrdersOf(id, symbols, sbe::Side::NONE, sbe::EndReason::CANCEL_ALL,
-                             OrderGroup::kAll);
+      if (engine_.rules_ >= 10) {
+        engine_.Restrict(id);
+      } else {
+        engine_.CancelOrdersOf(id, symbols, sbe::Side::NONE, sbe::EndReason::CANCEL_ALL);
+      }
     }
   }
   engine_.events_.SetUnsolicited(false);

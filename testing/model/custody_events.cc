@@ -32,12 +32,12 @@ void EventWriter::NetworkRules(const lockstep::NetworkRules& rules, std::uint64_
 }
 
 void EventWriter::CustodyBalance(std::uint64_t account, std::uint32_t asset,
-                                 const lockstep::CustodyBalance& balance, bool is_frozen) {
+                                 const lockstep::CustodyBalance& balance, DebtorStatus status) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::CustodyBalance>(bytes, sizeof(bytes));
   Header(event, {account});
   Reply(event, {});
-  PutCustodyBalance(event, asset, balance, is_frozen);
+  PutCustodyBalance(event, asset, balance, status);
   Add(bytes, event);
 }
 

@@ -38,7 +38,8 @@ Wide Custody::Collectable(const Fund& fund) const {
   }
   const Wide held = ledger.Value(id, std::abs(ledger.PositionOf({FundOf(id), id}).lots));
   return std::max<Wide>(0, std::min(balance, ledger.HealthOf({FundOf(id)}).equity) -
-                               RoundUp(held, 5) - ledger.Maintenance(id, open_interest));
+                               RoundUp(held, 5) - ledger.Maintenance(id, open_interest) -
+                               Contracts(engine_).HeldByFund(id));
 }
 
 void Custody::ReportFund(const Fund& fund) {

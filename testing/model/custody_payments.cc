@@ -130,15 +130,16 @@ Reason Custody::Request(Command command) {
   return Hold(withdrawal, *terms);
 }
 
+bool Custody::Owes(std::uint64_t account) const {
+  return engine_.accounts_.contains(account) &&
+         std::ranges::any_of(state_.shortfalls, [&](const CustodyState::Shortfall& owed) {
+           return engine_.CustomerOf(owed.account) == engine_.CustomerOf(account);
+         });
+}
+
 Reason Custody::CheckPayable(const Payment& withdrawal) const {
-  const auto customer = [&](std::uint64_t id) {
-    return engine_.owners_.contains(id) ? engine_.owners_.at(id) : id;
-  };
-  for (const CustodyState::Shortfall& owed : state_.shortfalls) {
-    if (engine_.accounts_.contains(withdrawal.account) &&
-        customer(owed.account) == customer(withdrawal.account)) {
-      return HAS_SHORTFALL;
-    }
+  if (Owes(withdrawal.account)) {
+    return HAS_SHORTFALL;
   }
   const NetworkRules rules = RulesOf(withdrawal.asset, withdrawal.address.network);
   if (withdrawal.amount % rules.funds.withdrawal_step != 0) {

@@ -474,6 +474,7 @@ void DurableSessions::Link(std::uint64_t account, std::uint64_t owner) {
     engine_.AddAccount(account);
     if (accounts.contains(owner)) {
       accounts.at(account).status = accounts.at(owner).status;
+      accounts.at(account).is_restricted = accounts.at(owner).is_restricted;
     }
   }
   engine_.LearnOwner(account, owner);

@@ -153,6 +153,7 @@ struct PositionChange {
   std::uint64_t trade_id = 0;
   std::optional<PositionSide> named_side{};  // set in the response to a command
   bool is_forced = false;                    // see kEventForced
+  bool is_haircut = false;
 };
 
 struct PositionMargins {
@@ -223,7 +224,8 @@ class EventWriter {
   void CustodyTerms(const NetworkTerms& terms, std::uint64_t unused, bool image);
   void NetworkRules(const lockstep::NetworkRules& rules, std::uint64_t due, bool image);
   void CustodyBalance(std::uint64_t account, std::uint32_t asset,
-                      const lockstep::CustodyBalance& balance, bool is_frozen = false);
+                      const lockstep::CustodyBalance& balance,
+                      DebtorStatus status = DebtorStatus::kActive);
   void AddressReport(std::uint64_t account, const PaymentAddress& address, std::int64_t listed_ns);
   void PaymentReport(const Payment& payment);
   void HouseFunds(sbe::LedgerBook::Value book, std::uint32_t asset, std::uint32_t contract,

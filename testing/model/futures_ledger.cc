@@ -234,8 +234,11 @@ Wide FuturesLedger::Withdrawable(Holder holder) const {
 
 Wide FuturesLedger::Spare(const MarginGroup& group) const {
   const Health health = HealthOf(group);
+  if (health.positions == 0 && Held(group) != 0) {
+    return health.equity - Held(group);
+  }
   return futures_.has_safeguards && health.positions != 0
-             ? health.equity - health.maintenance - health.frozen_margin - 1
+             ? health.equity - Held(group) - health.maintenance - health.frozen_margin - 1
              : kHuge;
 }
 
@@ -369,6 +372,13 @@ Booked FuturesLedger::Book(const Booking& booking) {
     const Wide all = Absolute(account.positions[0].lots) + Absolute(account.positions[1].lots);
     booked.fee_credit = account.fee_credit * closed / std::max<Wide>(1, all);
     account.fee_credit += booking.fee_credit * (lots - closed) / lots - booked.fee_credit;
+  }
+  if (futures_.holds_gains) {
+    const auto settled_value = [&](Wide some) {
+      return some * futures_.contracts.at(key.contract).settled_mark / UnitOf(key.contract);
+    };
+    OpenUnsettled(key).gain += settled_value(position.lots + booking.lots) -
+                               settled_value(position.lots) - sign * booking.notional;
   }
   if (closed != 0) {
     const Wide cost = position.cost * closed / held;

@@ -37,6 +37,7 @@ struct Booking {
   Wide fee = 0;
   bool is_liquidation = false;
   Wide fee_credit = 0;
+  bool is_restricted = false;
 };
 
 struct Booked {
@@ -104,6 +105,17 @@ class FuturesLedger {
   // How many lots an order can close.
   [[nodiscard]] std::int64_t Closable(const PositionKey& key, bool is_buy) const;
   [[nodiscard]] Status CheckConservation() const;
+
+  // ---- unsettled gains: contract_gains.cc ----
+  // Returns zeros if the position has no record.
+  [[nodiscard]] Unsettled UnsettledOf(const PositionKey& key) const;
+  Unsettled& OpenUnsettled(const PositionKey& key);
+  [[nodiscard]] Wide RecentGain(const PositionKey& key) const {
+    return UnsettledOf(key).gain + Gain(key);
+  }
+  // What the cross margin group holds for the position.
+  [[nodiscard]] Wide HeldFor(const PositionKey& key) const;
+  [[nodiscard]] Wide Held(const MarginGroup& group) const;
 
   // ---- changes ----
   void ScheduleCheck(const MarginGroup& group);

@@ -128,7 +128,20 @@ std::int64_t RateOf(const Prices& prices, std::int64_t to_come) {
                     prices.period.cap);
 }
 
+std::int64_t CapOf(const Contract& contract, bool has_safeguards) {
+  return Narrow(has_safeguards
+                    ? kRateOfOne * contract.tiers.front().maintenance_ppm * 3 / 4 / limits::kPpm
+                    : kRateOfOne);
+}
+
 }  // namespace
+
+std::int64_t EstimatedRate(const Contract& contract, bool has_safeguards) {
+  const Prices& prices = contract.prices;
+  const std::int64_t cap = CapOf(contract, has_safeguards);
+  return std::clamp(RateOf(prices, (prices.ends_ns - 1 - prices.updated_ns) / kSampleNs), -cap,
+                    cap);
+}
 
 void BeginPeriod(Contract& contract, std::int64_t now_ns) {
   Prices& prices = contract.prices;
@@ -171,14 +184,12 @@ PriceUpdate UpdatePrices(Contract& contract, const Symbol& symbol, std::int64_t 
   } else if (!prices.is_stale) {
     contract.mark = safeguards.apply ? prices.index : MarkOf(prices, symbol, now_ns);
   }
-  const std::int64_t cap = Narrow(
-      safeguards.apply ? kRateOfOne * contract.tiers.front().maintenance_ppm * 3 / 4 / limits::kPpm
-                       : kRateOfOne);
+  const std::int64_t cap = CapOf(contract, safeguards.apply);
   if (now_ns >= prices.ends_ns) {
     update.is_funded = true;
     const Wide lower_mark = std::min(contract.mark, contract.settled_mark);
     const std::int64_t max_rate = !safeguards.apply ? cap
-                                  : was_stale || prices.is_stale
+                                  : was_stale || prices.is_stale || safeguards.is_fund_overloaded
                                       ? 0
                                       : Narrow(cap * lower_mark / contract.mark);
     prices.last_rate = std::clamp(RateOf(prices, 0), -max_rate, max_rate);
@@ -187,8 +198,8 @@ PriceUpdate UpdatePrices(Contract& contract, const Symbol& symbol, std::int64_t 
   if (update.premium) {
     prices.premiums.push_back(*update.premium);
   }
-  update.estimated_rate =
-      std::clamp(RateOf(prices, (prices.ends_ns - 1 - now_ns) / kSampleNs), -cap, cap);
+  prices.updated_ns = now_ns;
+  update.estimated_rate = EstimatedRate(contract, safeguards.apply);
   return update;
 }
 

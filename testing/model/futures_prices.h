@@ -20,12 +20,16 @@ struct PriceUpdate {
 // Starts a funding period with the contract's current funding spec.
 void BeginPeriod(Contract& contract, std::int64_t now_ns);
 
+// As of the last UpdatePrices.
+[[nodiscard]] std::int64_t EstimatedRate(const Contract& contract, bool has_safeguards);
+
 // Additional inputs under rules 8.
 struct PriceSafeguards {
   bool apply = false;
   bool is_halted = false;
   // Whether the maker could trade these lots. Books them in a trial.
   std::function<bool(const Order& maker, std::int64_t lots)> can_trade;
+  bool is_fund_overloaded = false;  // rules 10
 };
 // Whether a premium sample is due. No sample is taken while the index is stale.
 [[nodiscard]] bool IsSampleDue(const Contract& contract, std::int64_t now_ns);

@@ -62,6 +62,15 @@ struct Wallet {
   std::list<ContractAccount> contract_accounts;         // newest first
 };
 
+// What a position's trades have gained against the settled mark.
+struct Unsettled {
+  PositionKey key;
+  Wide gain = 0;
+  Wide carried = 0;
+  Wide early = 0;
+  int settlements = 0;
+};
+
 struct FeedPrice {
   std::uint64_t number = 0;
   std::int64_t price = 0;
@@ -79,6 +88,7 @@ struct FundingSpec {
 struct Prices {
   std::map<std::uint32_t, FeedPrice> posted;  // by feed
   std::int64_t index = 0;
+  std::int64_t updated_ns = 0;
   std::int64_t live_since_ns = 0;  // 0: the index is not live
   bool is_stale = true;
   std::deque<Wide> basis = std::deque<Wide>(30, 0);
@@ -123,6 +133,8 @@ struct Futures {
   bool counts_realised = false;       // rules 7
   bool has_safeguards = false;        // rules 8
   bool is_fair = false;               // rules 9
+  bool holds_gains = false;           // rules 10
+  std::vector<Unsettled> unsettled;   // in the order of the first trades
   std::vector<std::uint64_t> makers;  // accounts that the incoming order has traded with
 
   // Margin groups with pending work (§6 and §7).

@@ -17,6 +17,8 @@ class FuturesTrial {
       : real_(futures), ledger_(copy_, symbols) {
     copy_.contracts = futures.contracts;
     copy_.has_safeguards = futures.has_safeguards;
+    copy_.holds_gains = futures.holds_gains;
+    copy_.unsettled = futures.unsettled;
   }
   FuturesTrial(const FuturesTrial&) = delete;
   FuturesTrial& operator=(const FuturesTrial&) = delete;
@@ -35,16 +37,23 @@ class FuturesTrial {
   // Books the match if the account can afford it; otherwise returns false.
   bool CanAfford(const Booking& booking) {
     Wallet& wallet = WalletOf(booking.key.holder);
+    if (booking.is_restricted && !ClosesNearMark(booking)) {
+      return false;
+    }
     const Wallet before = wallet;
+    const std::vector<Unsettled> unsettled = copy_.unsettled;
+    const auto unheld = [&] { return wallet.balance - ledger_.Held({booking.key.holder}); };
+    const Wide unheld_before = unheld();
     const Exposure exposed = ExposureOf(booking.key);
     const bool overdraws = Book(booking).overdraws && copy_.has_safeguards;
     const bool opens = Wide{booking.lots} * ledger_.PositionOf(booking.key).lots > 0;
     const bool can_afford =
         !overdraws && (opens || !real_.is_fair || IsNoRiskier(exposed, ExposureOf(booking.key))) &&
         HasEnough(ledger_.MarginGroupOf(booking.key), opens) &&
-        (wallet.balance >= before.balance || HasEnough({booking.key.holder}, opens));
+        (unheld() >= unheld_before || HasEnough({booking.key.holder}, opens));
     if (!can_afford) {
       wallet = before;
+      copy_.unsettled = unsettled;
     }
     return can_afford;
   }
@@ -57,6 +66,11 @@ class FuturesTrial {
     Wide net_lots = 0;
   };
 
+  [[nodiscard]] bool ClosesNearMark(const Booking& booking) const {
+    const Wide value = ledger_.Value(booking.key.contract, Absolute(booking.lots));
+    return Absolute(booking.lots) <= ledger_.Closable(booking.key, booking.lots > 0) &&
+           100 * (booking.lots > 0 ? booking.notional - value : value - booking.notional) <= value;
+  }
   [[nodiscard]] Exposure ExposureOf(const PositionKey& traded) const {
     const MarginGroup group = ledger_.MarginGroupOf(traded);
     Exposure exposure{.cover = ledger_.HealthOf(group).equity};
@@ -88,7 +102,8 @@ class FuturesTrial {
   }
 
   [[nodiscard]] bool HasEnough(const MarginGroup& group, bool opens) const {
-    const Health health = ledger_.HealthOf(group);
+    Health health = ledger_.HealthOf(group);
+    health.equity -= group.contract == 0 ? ledger_.Held(group) : 0;
     return copy_.has_safeguards && health.positions != 0
                ? health.equity > health.maintenance + (opens ? health.frozen_margin : 0)
                : health.equity >= 0;

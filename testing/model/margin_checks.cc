@@ -38,11 +38,12 @@ bool Contracts::Settle() {
     }
     bool repeats = false;
     for (const std::uint32_t id : InOrder()) {
-      if (!futures_.contracts.at(id).prices.is_stale && DeficitOf(id) != 0) {
-        repeats = Deleverage(id, std::abs(ledger_.PositionOf({FundOf(id), id}).lots)) || repeats;
-      }
+      repeats = (!futures_.contracts.at(id).prices.is_stale && RecoverDeficit(id)) || repeats;
     }
     futures_.is_settled = !repeats;
+    if (futures_.is_settled) {
+      SettleTrades();
+    }
     for (auto& [id, contract] : futures_.contracts) {
       contract.settled_mark =
           repeats || contract.prices.is_stale ? contract.settled_mark : contract.mark;
@@ -257,10 +258,18 @@ std::vector<Wide> Contracts::SharesOf(const std::vector<PositionKey>& keys,
   std::vector<Wide> shares;
   std::vector<Wide> losses;
   std::vector<Wide> margins;
+  Wide own = 0;
+  Wide marked = 0;
+  for (const PositionKey& key : keys) {
+    own += OwnPnlOf(key);
+    marked += ledger_.Gain(key);
+  }
   for (const PositionKey& key : keys) {
     const Wide margin = ledger_.Maintenance(key.contract, ledger_.PositionOf(key).lots);
     shares.push_back(futures_.has_safeguards
-                         ? ledger_.Gain(key)
+                         ? (own <= health.equity      ? OwnPnlOf(key)
+                            : marked <= health.equity ? ledger_.Gain(key)
+                                                      : ledger_.RecentGain(key))
                          : health.equity * margin / std::max<Wide>(1, health.maintenance));
     losses.push_back(std::max<Wide>(0, -shares.back()));
     margins.push_back(std::max<Wide>(1, margin));
@@ -295,7 +304,10 @@ bool Contracts::RunLiquidationStep(const MarginGroup& group) {
         return AboveTakeover(ledger_.HealthOf(group)) <= 0;
       }
     }
-    const std::vector<Wide> shares = SharesOf(keys, health);
+    if (group.contract == 0 && !keys.empty() && !IsFrozen(keys.front())) {
+      SurrenderGains(group.holder);
+    }
+    const std::vector<Wide> shares = SharesOf(keys, ledger_.HealthOf(group));
     for (std::size_t i = 0; i < keys.size() && !IsFrozen(keys[i]); ++i) {
       CloseOffBook(keys[i], sbe::HoldingChange::TAKEOVER,
                    std::abs(ledger_.PositionOf(keys[i]).lots), WorthOf(keys[i], shares[i]));

@@ -160,6 +160,11 @@ std::vector<Message> ModelEngine::Apply(std::int64_t log_position, std::int64_t 
     events_.SetUnsolicited(false);
     events_.EndCommand();
   }
+  if (rules_ >= 10 && !std::exchange(futures_.holds_gains, true)) {
+    for (const auto& [id, contract] : futures_.contracts) {
+      futures_.wallets[FundOf(id)].contract_accounts.front().fee_credit = 0;
+    }
+  }
   if (rules_ >= 8 && !futures_.has_safeguards) {
     Contracts(*this).BeginSafeguards();
   }

@@ -311,6 +311,16 @@ class ModelEngine {
   void CancelAll(std::span<const std::byte> command);
   std::int64_t CancelOrdersOf(std::uint64_t account, const std::vector<Symbol*>& symbols, Side side,
                               EndReason reason, OrderGroup group = OrderGroup::kAll);
+  // Cancels the orders that a disabled account may not keep.
+  void CancelForbiddenOrders(std::uint64_t account, Symbol& symbol);
+  [[nodiscard]] bool IsRestricted(std::uint64_t account) const {
+    return accounts_.contains(account) && accounts_.at(account).is_restricted;
+  }
+  [[nodiscard]] std::uint64_t CustomerOf(std::uint64_t account) const {
+    return owners_.contains(account) ? owners_.at(account) : account;
+  }
+  void Restrict(std::uint64_t account);
+  void SetRestriction(std::uint64_t account, bool restricts);
   void CancelAllAfter(std::span<const std::byte> command);
   void EndCountdowns();
   // A `contract` of 0 stands for all symbols. Returns the number of cancelled orders.

@@ -41,7 +41,7 @@ bool ModelEngine::IsClosingOrder(std::span<const std::byte> command) {
   auto codec = Decode<sbe::NewOrder>(command);
   OrderRequest request = ReadRequest(codec);
   ReadAttributes(AttributesOf(command, 1), request);
-  return Contracts(*this).IsClosing(request);
+  return Contracts(*this).IsClosing(request, context_.account);
 }
 
 void ModelEngine::NewOrder(std::span<const std::byte> command) {
@@ -51,7 +51,9 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
   ReadAttributes(AttributesOf(command, 1), request);
   if (futures_.contracts.contains(request.symbol)) {
     const Reason reason = CheckAccountAndSymbol(false);
-    return reason == kPass || reason == MARKET_CLOSED
+    return reason == kPass || reason == MARKET_CLOSED ||
+                   (IsRestricted(context_.account) &&
+                    Contracts(*this).IsClosing(request, context_.account))
                ? Contracts(*this).NewOrder(*FindSymbol(request.symbol), request)
                : Reject(reason);
   }

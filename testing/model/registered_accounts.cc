@@ -73,6 +73,7 @@ void ModelEngine::InheritFreeze(std::span<const std::byte> command) {
       accounts_.size() < limits_.max_accounts) {
     AddAccount(account);
     accounts_.at(account).status = sbe::AccountStatus::DISABLED;
+    accounts_.at(account).is_restricted = owner->second.is_restricted;
   }
 }
 

@@ -293,6 +293,7 @@ struct FeeTier {
 struct Account {
   std::uint64_t number = 0;  // in the order of creation
   AccountStatus status = sbe::AccountStatus::ACTIVE;
+  bool is_restricted = false;
   std::uint64_t private_sequence = 0;
   std::map<std::uint32_t, Balance> balances;  // by asset
   std::optional<Fees> own_fees;

@@ -297,8 +297,8 @@ Pairs Allowed() {
                                              UNKNOWN_COMMAND};
   table[TemplateKey<sbe::SetSymbolRules>()] = {UNKNOWN_SYMBOL, INVALID_DEFINITION};
   table[TemplateKey<sbe::CreateAccount>()] = {INVALID_DEFINITION, ALREADY_EXISTS, EXCHANGE_FULL};
-  table[TemplateKey<sbe::SetAccountStatus>()] = {UNKNOWN_ACCOUNT, INVALID_DEFINITION,
-                                                 EXCHANGE_FULL};
+  table[TemplateKey<sbe::SetAccountStatus>()] = {UNKNOWN_ACCOUNT, INVALID_DEFINITION, EXCHANGE_FULL,
+                                                 HAS_SHORTFALL};
   table[TemplateKey<sbe::Deposit>()] = {UNKNOWN_ACCOUNT, UNKNOWN_ASSET, INVALID_AMOUNT,
                                         TOO_MANY_SOURCES};
   table[TemplateKey<sbe::Withdraw>()] = {UNKNOWN_ACCOUNT, UNKNOWN_ASSET, INVALID_AMOUNT,

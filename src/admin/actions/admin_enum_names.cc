@@ -16,8 +16,11 @@ constexpr std::array<std::pair<Trading::Value, std::string_view>, 6> kTrading = 
      {Trading::HALT, "HALT"},
      {Trading::CLOSED, "CLOSED"},
      {Trading::AUCTION, "AUCTION"}}};
-constexpr std::array<std::pair<Account::Value, std::string_view>, 2> kAccount = {
-    {{Account::ACTIVE, "ACTIVE"}, {Account::DISABLED, "DISABLED"}}};
+constexpr std::array<std::pair<Account::Value, std::string_view>, 4> kAccount = {
+    {{Account::ACTIVE, "ACTIVE"},
+     {Account::DISABLED, "DISABLED"},
+     {Account::RESTRICTED, "RESTRICTED"},
+     {Account::UNRESTRICTED, "UNRESTRICTED"}}};
 
 std::string_view FindName(const auto& table, auto value) {
   for (const auto& [status, text] : table) {

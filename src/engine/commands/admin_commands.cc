@@ -13,6 +13,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"
+#include "engine/commands/restrictions.h"
 #include "engine/commands/second_operator.h"
 #include "engine/config/pool_sizes.h"
 #include "engine/config/safeguards.h"
@@ -239,6 +240,10 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
   const auto codec = Decode<sbe::SetAccountStatus>(command);
   const std::uint64_t id = codec.targetAccount();
   const std::uint8_t status = codec.statusRaw();
+  if ((status == sbe::AccountStatus::RESTRICTED || status == sbe::AccountStatus::UNRESTRICTED) &&
+      state_.rules() >= kRulesOfRestrictions) {
+    return SetRestriction(id, status == sbe::AccountStatus::RESTRICTED);
+  }
   const bool activates = status == sbe::AccountStatus::ACTIVE;
   const bool disables = status == sbe::AccountStatus::DISABLED;
   const AccountSlot account = state_.accounts.Find(id);
@@ -267,6 +272,35 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
   }
   state_.accounts.SetStatus(account, status);
   DateStatus(state_, account);
+  reporter_.ReportAccount(account);
+  return RejectReason::NONE;
+}
+
+// This is no operator's decision, so the status gets no date, and no Coordinator spreads it.
+RejectReason AdminCommands::SetRestriction(std::uint64_t id, bool restricts) {
+  AccountSlot account = state_.accounts.Find(id);
+  if (account == kNoAccount) {
+    if (!restricts && IsTargetRegistered(state_, current_.context, id)) {
+      reporter_.events().WriteAccountDefinition(id, sbe::AccountStatus::ACTIVE);
+      return RejectReason::NONE;
+    }
+    if (!restricts || id == 0) {
+      return RejectReason::UNKNOWN_ACCOUNT;
+    }
+    if (!state_.HasRoomForAccount()) {
+      return RejectReason::EXCHANGE_FULL;
+    }
+    account = state_.accounts.Add(id, sbe::AccountStatus::ACTIVE);
+  }
+  if (restricts && state_.accounts[account].IsActive()) {
+    std::uint64_t budget = matcher_.mass_cancels().Budget();
+    reporter_.Unsolicited([&] { Restrict(state_, matcher_.mass_cancels(), budget, account); });
+  } else if (!restricts && state_.accounts[account].is_restricted) {
+    if (OwesShortfall(state_, account)) {
+      return RejectReason::HAS_SHORTFALL;
+    }
+    state_.accounts.SetStatus(account, sbe::AccountStatus::ACTIVE);
+  }
   reporter_.ReportAccount(account);
   return RejectReason::NONE;
 }

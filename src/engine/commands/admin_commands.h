@@ -54,6 +54,7 @@ class AdminCommands {
  private:
   // Requires a new id.
   RejectReason AddAccount(std::uint64_t id, std::uint8_t status);
+  RejectReason SetRestriction(std::uint64_t id, bool restricts);
 
   EngineState& state_;
   CurrentCommand& current_;

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/time_units.h"
 #include "engine/book/slots.h"
+#include "engine/commands/restrictions.h"
 #include "engine/commands/second_operator.h"
 #include "engine/config/pool_sizes.h"
 #include "engine/events/custody_events.h"
@@ -438,22 +439,18 @@ void DepositCommands::Seize(const Payment& deposit, std::int64_t more) {
 
 void DepositCommands::FreezeCustomer(AccountSlot debtor) {
   std::uint64_t budget = cancels_.Budget();
-  // A snapshot changes the order of a customer's list, so this goes by the accounts' ids.
-  for (;;) {
-    AccountSlot next = kNoAccount;
-    state_.customers.ForEach(debtor, [&](AccountSlot slot) {
-      if (state_.accounts[slot].IsActive() &&
-          (next == kNoAccount || state_.accounts[slot].id < state_.accounts[next].id)) {
-        next = slot;
-      }
-    });
-    if (next == kNoAccount) {
+  ForEachAccountById(state_, debtor, [&](AccountSlot account) {
+    if (!state_.accounts[account].IsActive()) {
       return;
     }
-    state_.accounts.SetStatus(next, sbe::AccountStatus::DISABLED);
-    reporter_.ReportAccount(next);
-    cancels_.CancelWithin(budget, next, {}, EndReason::CANCEL_ALL);
-  }
+    state_.accounts.SetStatus(account, sbe::AccountStatus::DISABLED);
+    reporter_.ReportAccount(account);
+    if (state_.rules() >= kRulesOfRestrictions) {
+      Restrict(state_, cancels_, budget, account);
+    } else {
+      cancels_.CancelWithin(budget, account, {}, EndReason::CANCEL_ALL);
+    }
+  });
 }
 
 }  // namespace lockstep

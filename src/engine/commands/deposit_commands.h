@@ -58,8 +58,8 @@ class DepositCommands : public PaymentHandler {
   void Release(const Payment& deposit);
   // As Collect, after cancelling orders and emptying the futures wallet as needed.
   void Seize(const Payment& deposit, std::int64_t more);
-  // Disables the customer's accounts and cancels their orders, so that no trade can pass their other
-  // funds to an accomplice.
+  // Restricts the customer's accounts, or before rules 10 freezes them, so that no trade can pass their
+  // other funds to an accomplice.
   void FreezeCustomer(AccountSlot debtor);
 
   MassCancels& cancels_;

@@ -9,7 +9,6 @@
 #include "engine/book/slots.h"
 #include "engine/checks/share_checks.h"
 #include "engine/state/engine_state.h"
-#include "lockstep_sbe/AccountStatus.h"
 
 namespace lockstep {
 
@@ -26,10 +25,7 @@ namespace lockstep {
 inline void LinkSubAccount(EngineState& state, std::uint64_t id, std::uint32_t owner) {
   AccountSlot account = state.accounts.Find(id);
   if (account == kNoAccount && id != 0 && MayAddAccount(state, false)) {
-    const AccountSlot main = state.accounts.Find(owner);
-    const bool is_frozen = main != kNoAccount && !state.accounts[main].IsActive();
-    account = state.accounts.Add(
-        id, is_frozen ? sbe::AccountStatus::DISABLED : sbe::AccountStatus::ACTIVE);
+    account = state.accounts.AddLike(id, state.accounts.Find(owner));
   }
   state.customers.SetOwner(account, owner);
 }

@@ -12,6 +12,7 @@
 
 #include "engine/book/slots.h"
 #include "engine/checks/account_checks.h"
+#include "engine/commands/restrictions.h"
 #include "engine/events/custody_events.h"
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
@@ -118,6 +119,9 @@ class PaymentHandler {
     const std::int64_t taken =
         TakeBack(payment, owed, sbe::LedgerReason::DEPOSIT_REVERSAL, sbe::LedgerBook::CUSTODY);
     state_.custody->SetShortfall(payment.account, payment.asset, owed - taken);
+    if (taken > more) {
+      EndRestrictionsIfPaid(state_, reporter_, state_.accounts.Find(payment.account));
+    }
   }
   // A repeat of the request gets the payment's id and state from the outcome.
   RejectReason Respond(const Payment& payment, bool is_repeat = false) {

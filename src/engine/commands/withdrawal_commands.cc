@@ -9,6 +9,7 @@
 #include "base/time_units.h"
 #include "engine/book/slots.h"
 #include "engine/checks/share_checks.h"
+#include "engine/commands/restrictions.h"
 #include "engine/memory/hash.h"
 #include "engine/memory/keyed_table.h"
 #include "engine/state/current_command.h"
@@ -54,11 +55,7 @@ NetworkTerms WithdrawalCommands::WithAssetLimits(NetworkTerms terms) const {
 RejectReason WithdrawalCommands::CheckPayable(const Payment& withdrawal) const {
   const CustodyTables& custody = *state_.custody;
   // The funds of a reversed deposit may have gone to any account of the customer.
-  const auto owes = [&](AccountSlot slot) {
-    return custody.HasShortfall(state_.accounts[slot].id) ? 1U : 0U;
-  };
-  if (!custody.shortfalls.rows().empty() &&
-      state_.customers.Sum(state_.accounts.Find(withdrawal.account), owes) != 0) {
+  if (OwesShortfall(state_, state_.accounts.Find(withdrawal.account))) {
     return RejectReason::HAS_SHORTFALL;
   }
   const NetworkRules rules = custody.RulesOf(withdrawal.asset, withdrawal.address.network);

@@ -47,7 +47,7 @@ struct EngineLimits {
   std::uint32_t crossings_kept = 1U << 20;
   // A bit for each FairLimit that this engine leaves out. Only tests set it.
   std::uint32_t omitted_fair_limits = 0;
-  // The safeguards of rules 8 that this engine leaves out. Only tests set it.
+  // The safeguards that this engine leaves out. Only tests set it.
   Safeguards omitted_safeguards{};
   // Whether Posting events are written. They affect no state and no other event. Only tests clear it.
   bool writes_postings = true;

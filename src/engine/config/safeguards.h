@@ -1,4 +1,4 @@
-// The safeguards of rules 8 and 9: no account withdraws funds that were never deposited, and no
+// The safeguards of rules 8 to 10: no account withdraws funds that were never deposited, and no
 // honest trader pays for that. docs/solvency.md explains each of them under the same name.
 //
 // A log has all safeguards of its rules. The code tests each one by name, so that the adversary in
@@ -45,6 +45,13 @@ enum class Safeguard : std::uint8_t {
   kAdlScore,
   kFrozenClosing,
   kSureClosing,
+  // Since rules 10.
+  kHeldGains,
+  kAdlGains,
+  kHaircuts,
+  kEarlyTrades,
+  kOneMove,
+  kPaidCredit,
 };
 
 // Indexed by Safeguard.
@@ -54,8 +61,9 @@ inline constexpr auto kSafeguardNames = std::to_array<std::string_view>(
      "fund_limit",      "fund_funding", "adl_price",        "adl_order",     "adl_second_pass",
      "deficits_first",  "halt_freezes", "live_liquidation", "frozen_margin", "free_place",
      "order_allowance", "rebate_cap",   "own_fees",         "numbers",       "book_first",
-     "fee_credit",      "adl_score",    "frozen_closing",   "sure_closing"});
-static_assert(kSafeguardNames.size() == static_cast<std::size_t>(Safeguard::kSureClosing) + 1);
+     "fee_credit",      "adl_score",    "frozen_closing",   "sure_closing",  "held_gains",
+     "adl_gains",       "haircuts",     "early_trades",     "one_move",      "paid_credit"});
+static_assert(kSafeguardNames.size() == static_cast<std::size_t>(Safeguard::kPaidCredit) + 1);
 
 // A set of safeguards; empty by default.
 class Safeguards {
@@ -66,9 +74,10 @@ class Safeguards {
   // The safeguards that are active under this rules number.
   static constexpr Safeguards OfRules(std::uint32_t rules) {
     Safeguards all;
-    all.bits_ = rules >= kRulesOfFairFutures ? (1U << kSafeguardNames.size()) - 1
-                : rules >= kRulesOfSolvency  ? BitOf(Safeguard::kBookFirst) - 1
-                                             : 0;
+    all.bits_ = rules >= kRulesOfHeldGains     ? (std::uint64_t{1} << kSafeguardNames.size()) - 1
+                : rules >= kRulesOfFairFutures ? BitOf(Safeguard::kHeldGains) - 1
+                : rules >= kRulesOfSolvency    ? BitOf(Safeguard::kBookFirst) - 1
+                                               : 0;
     return all;
   }
 
@@ -79,11 +88,15 @@ class Safeguards {
   }
   [[nodiscard]] constexpr bool Has(Safeguard one) const { return (bits_ & BitOf(one)) != 0; }
   [[nodiscard]] constexpr bool HasAny() const { return bits_ != 0; }
+  // Whether the engine must know what each trade has gained against the settled mark.
+  [[nodiscard]] constexpr bool TracksGains() const { return bits_ >= BitOf(Safeguard::kHeldGains); }
 
  private:
-  static constexpr std::uint32_t BitOf(Safeguard one) { return 1U << static_cast<unsigned>(one); }
+  static constexpr std::uint64_t BitOf(Safeguard one) {
+    return std::uint64_t{1} << static_cast<unsigned>(one);
+  }
 
-  std::uint32_t bits_ = 0;
+  std::uint64_t bits_ = 0;
 };
 
 }  // namespace lockstep

@@ -42,10 +42,10 @@ void WriteNetworkRules(EventWriter& events, const NetworkRules& rules, std::uint
 }
 
 void WriteCustodyBalance(EventWriter& events, std::uint64_t account, std::uint32_t asset_id,
-                         const CustodyBalance& balance, bool is_frozen) {
+                         const CustodyBalance& balance, DebtorStatus status) {
   auto event = events.Begin<sbe::CustodyBalance>(account, 0, 0);
   events.FillReply(event, 0, true);
-  PutCustodyBalance(event, asset_id, balance, is_frozen);
+  PutCustodyBalance(event, asset_id, balance, status);
   events.Commit(event);
 }
 

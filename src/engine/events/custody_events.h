@@ -15,7 +15,8 @@ void WriteNetworkRules(EventWriter& events, const NetworkRules& rules,
                        std::uint64_t due_deposits = 0);
 // Account 0 stands for the asset's totals.
 void WriteCustodyBalance(EventWriter& events, std::uint64_t account, std::uint32_t asset_id,
-                         const CustodyBalance& balance, bool is_frozen = false);
+                         const CustodyBalance& balance,
+                         DebtorStatus status = DebtorStatus::kActive);
 void WriteAddressReport(EventWriter& events, std::uint64_t account, const PaymentAddress& address,
                         std::int64_t listed_ns = 0);
 void WritePaymentReport(EventWriter& events, const Payment& payment, bool is_repeat);

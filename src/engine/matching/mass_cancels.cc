@@ -144,7 +144,7 @@ void MassCancels::CancelFrozenOrders(SymbolSlot symbol) {
     }
     std::ranges::sort_heap(std::span(batch).first(count), {}, id_of);
     for (const AccountSlot account : std::span(batch).first(count)) {
-      CancelWithin(budget, account, {.symbol = symbol}, EndReason::CANCEL_ALL);
+      CancelWithin(budget, account, ForbiddenOrders(account, symbol), EndReason::CANCEL_ALL);
       last_id = id_of(account);
     }
   }

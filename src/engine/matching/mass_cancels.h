@@ -11,6 +11,7 @@
 #include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/pending_work.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 
@@ -64,6 +65,14 @@ class MassCancels {
                       EndReason reason);
   // Returns false if the budget has run out first.
   bool CancelMarkedOrders(SymbolSlot symbol, std::uint64_t& budget);
+  // The orders that a disabled account may not keep in this symbol.
+  [[nodiscard]] CancelFilter ForbiddenOrders(AccountSlot account, SymbolSlot symbol) const {
+    const bool keeps_stops =
+        state_.accounts[account].is_restricted && state_.symbols[symbol].is_contract;
+    return {
+        .symbol = symbol,
+        .group = static_cast<std::uint8_t>(keeps_stops ? OrderGroup::kInBook : OrderGroup::kAll)};
+  }
   // Since rules 9, cancels the orders of disabled accounts in a market that reopens, because a
   // freeze skips migrating markets. Cost: a pass over all accounts for each 1,024 such accounts.
   void CancelFrozenOrders(SymbolSlot symbol);

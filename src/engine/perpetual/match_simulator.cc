@@ -56,7 +56,7 @@ PerpetualHooks::Bankrupt MatchSimulator::CheckMatch(const Taker& taker, OrderSlo
   const FuturesContract& contract = state_.risk.Contract(maker.symbol);
   const TriedMatch match =
       MatchWith(maker_slot, {taker.account, state_.OrderAt(taker.slot).side}, lots);
-  FillTrial trial(state_.risk, maker.account, maker.symbol);
+  FillTrial trial = NewTrial(maker.account, maker.symbol);
   if (!trial.BookAndCheck(contract, match.maker)) {
     return Bankrupt::kMaker;
   }
@@ -66,7 +66,7 @@ PerpetualHooks::Bankrupt MatchSimulator::CheckMatch(const Taker& taker, OrderSlo
   const bool can_afford =
       taker.account == maker.account
           ? trial.CanAfford(contract, match.taker)
-          : FillTrial(state_.risk, taker.account, maker.symbol).BookAndCheck(contract, match.taker);
+          : NewTrial(taker.account, maker.symbol).BookAndCheck(contract, match.taker);
   return can_afford ? Bankrupt::kNobody : Bankrupt::kTaker;
 }
 
@@ -76,7 +76,7 @@ PerpetualHooks::Bankrupt MatchSimulator::CheckMatch(const Taker& taker, OrderSlo
 FillTrial& MatchSimulator::TrialOf(const Order& order) {
   Trial& trial = trials_[order.account_symbol];
   if (trial.number != last_trial_) {
-    trial = {.number = last_trial_, .copy = FillTrial(state_.risk, order.account, order.symbol)};
+    trial = {.number = last_trial_, .copy = NewTrial(order.account, order.symbol)};
   }
   return trial.copy;
 }
@@ -98,7 +98,7 @@ Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
            (buys ? price_ticks <= request.price_ticks : price_ticks >= request.price_ticks);
   };
   ++last_trial_;
-  FillTrial of_taker(state_.risk, account, symbol);
+  FillTrial of_taker = NewTrial(account, symbol);
   Executable found;
   std::int64_t left = request.quantity_lots;
   // Returns false if the order stops at this maker.
@@ -136,7 +136,7 @@ Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
       if (found.quote > limits::kMaxAmount) {
         return false;  // the order is rejected, and booking it could overflow
       }
-      of_taker.Book(match.taker);
+      of_taker.Book(contract, match.taker);
     }
     return true;
   };

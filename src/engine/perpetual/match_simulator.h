@@ -46,6 +46,9 @@ class MatchSimulator {
   [[nodiscard]] std::int64_t ImpactOf(SymbolSlot slot, std::uint8_t side);
 
  private:
+  [[nodiscard]] FillTrial NewTrial(AccountSlot account, SymbolSlot symbol) const {
+    return {state_.risk, account, symbol, engine_.accounts[account].is_restricted};
+  }
   struct TriedMatch {
     FillTrial::Fill maker;
     FillTrial::Fill taker;

@@ -1,8 +1,10 @@
 #include "engine/perpetual/perpetual_markets.h"
 
 #include <string_view>
+#include <utility>
 
 #include "engine/perpetual/liquidation/insurance_funds.h"
+#include "engine/perpetual/liquidation/margin_checks.h"
 
 namespace lockstep {
 
@@ -50,13 +52,17 @@ void PerpetualMarkets::BeginEntry(bool is_new_second) {
   }
 }
 
-void PerpetualMarkets::PostFundResults() const {
+void PerpetualMarkets::PostFundResults() {
   if (!is_open()) {
     return;
   }
   for (const SymbolSlot slot : engine_.symbols.slots()) {
-    if (const std::int64_t result = state().FundBalance(slot) - parts_->funds_before[slot];
-        result != 0) {
+    const std::int64_t fees = std::exchange(state().risk.Contract(slot).new_fees, 0);
+    const std::int64_t result = state().FundBalance(slot) - parts_->funds_before[slot] - fees;
+    if (fees != 0) {
+      reporter().PostFund(sbe::LedgerReason::FEE, slot, fees, result);
+    }
+    if (result != 0) {
       reporter().PostFund(sbe::LedgerReason::FUND_RESULT, slot, result);
     }
   }
@@ -78,6 +84,9 @@ void PerpetualMarkets::OnRulesActivated(std::uint32_t previous_rules) {
   }
   if (previous_rules < kRulesOfFairFutures && engine_.rules() >= kRulesOfFairFutures) {
     ReplaceLegacyLiquidationFees();
+  }
+  if (previous_rules < kRulesOfHeldGains && engine_.rules() >= kRulesOfHeldGains) {
+    EndUnpaidCredit(parts_->state.risk);
   }
 }
 
@@ -148,12 +157,16 @@ void PerpetualMarkets::AppendDebts(std::vector<Debt>& debts) const {
   for (const SymbolSlot slot : engine_.symbols.slots()) {
     const std::int64_t debt = state().IsContract(slot) ? -EquityOfFund(risk, slot) : 0;
     if (debt > 0) {
-      debts.push_back({.debtor = Debt::Debtor::kFund,
-                       .contract = Unpadded(engine_.symbols[slot].record.name),
-                       .asset = asset,
-                       .scale = kContractScale,
-                       .amount = debt,
-                       .is_new = has_safeguards && debt > risk.Contract(slot).old_debt});
+      // A halt has interrupted the cycle. The gains that will pay the deficit are held until it ends.
+      const bool is_pending = risk.Has(Safeguard::kHaircuts) && risk.Contract(slot).is_stale &&
+                              risk.Contract(slot).mark != risk.Contract(slot).settled_mark;
+      debts.push_back(
+          {.debtor = Debt::Debtor::kFund,
+           .contract = Unpadded(engine_.symbols[slot].record.name),
+           .asset = asset,
+           .scale = kContractScale,
+           .amount = debt,
+           .is_new = has_safeguards && !is_pending && debt > risk.Contract(slot).old_debt});
     }
   }
 }

@@ -310,7 +310,7 @@ void PerpetualOrders::ActivateStop(OrderSlot slot) {
   const bool would_take = request.type == kLimitMaker &&
                           engine_.symbols[stop.symbol].Crosses(request.side, request.price_ticks);
   const bool is_accepted =
-      engine_.accounts[stop.account].IsActive() && !would_take &&
+      state_.MayPlace(stop.account, stop.symbol, request) && !would_take &&
       checks_.AdmitsTriggered(parties, request) &&
       checks_.CheckMargin(stop.account, stop.symbol, request) == RejectReason::NONE;
   const std::uint64_t new_id = engine_.symbols[stop.symbol].record.last_order_id + 1;

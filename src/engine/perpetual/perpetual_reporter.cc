@@ -98,6 +98,9 @@ void PerpetualReporter::ReportPosition(AccountSlot account, SymbolSlot symbol, P
                                               change.what == sbe::HoldingChange::DELEVERAGING)) {
     event.header().flags(static_cast<std::uint16_t>(event.header().flags() | kEventForced));
   }
+  if (change.is_haircut) {
+    event.header().flags(static_cast<std::uint16_t>(event.header().flags() | kEventHaircut));
+  }
   // Snapshots omit empty positions, so an empty one has a total only in the report that closes it.
   const bool is_booked = change.what == sbe::HoldingChange::TRADE || change.closed_lots != 0;
   PutTotals(event, {.realised = position.lots != 0 || is_booked ? position.realised : 0});
@@ -143,17 +146,19 @@ void PerpetualReporter::PostWallet(sbe::LedgerReason::Value reason, AccountSlot 
 }
 
 void PerpetualReporter::PostFund(sbe::LedgerReason::Value reason, SymbolSlot symbol,
-                                 std::int64_t amount) const {
-  const bool is_result = reason == sbe::LedgerReason::FUND_RESULT;
-  WritePosting(engine_, events_,
-               {.reason = reason,
-                .account = state_.Contract(symbol).fund,
-                .book = sbe::LedgerBook::INSURANCE,
-                .counter_book = is_result ? sbe::LedgerBook::SETTLEMENT : sbe::LedgerBook::CLEARING,
-                .asset = state_.asset(),
-                .amount = amount,
-                .balance = state_.FundBalance(symbol),
-                .symbol_id = engine_.symbols[symbol].record.id});
+                                 std::int64_t amount, std::int64_t unposted) const {
+  WritePosting(
+      engine_, events_,
+      {.reason = reason,
+       .account = state_.Contract(symbol).fund,
+       .book = sbe::LedgerBook::INSURANCE,
+       .counter_book = reason == sbe::LedgerReason::FUND_RESULT ? sbe::LedgerBook::SETTLEMENT
+                       : reason == sbe::LedgerReason::FEE       ? sbe::LedgerBook::FUTURES_FEES
+                                                                : sbe::LedgerBook::CLEARING,
+       .asset = state_.asset(),
+       .amount = amount,
+       .balance = state_.FundBalance(symbol) - unposted,
+       .symbol_id = engine_.symbols[symbol].record.id});
 }
 
 // ---- the positions query ----

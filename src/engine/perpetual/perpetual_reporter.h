@@ -24,6 +24,7 @@ struct PositionChange {
   std::int64_t closed_notional = 0;
   std::uint64_t trade_id = 0;
   bool is_response = false;  // to the current command
+  bool is_haircut = false;
 };
 
 // The fields of a MarkPrice that are not in the state.
@@ -54,7 +55,9 @@ class PerpetualReporter {
 
   // Write the Posting for a change of a futures wallet, or of a contract's insurance fund.
   void PostWallet(sbe::LedgerReason::Value reason, AccountSlot account, std::int64_t amount) const;
-  void PostFund(sbe::LedgerReason::Value reason, SymbolSlot symbol, std::int64_t amount) const;
+  // `unposted`: the part of the balance that a later posting explains.
+  void PostFund(sbe::LedgerReason::Value reason, SymbolSlot symbol, std::int64_t amount,
+                std::int64_t unposted = 0) const;
 
  private:
   void WriteWalletRow(AccountSlot account) const;

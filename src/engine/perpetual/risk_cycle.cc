@@ -27,6 +27,7 @@ sbe::HoldingChange::Value ToSbe(PositionChangeReason change) {
     case PositionChangeReason::kDelisting:
       return sbe::HoldingChange::DELISTING;
     case PositionChangeReason::kLiquidationFee:
+    case PositionChangeReason::kHaircut:  // older clients know no other payment to a fund
       return sbe::HoldingChange::LIQUIDATION_FEE;
   }
   return sbe::HoldingChange::NONE;
@@ -36,12 +37,17 @@ sbe::HoldingChange::Value ToSbe(PositionChangeReason change) {
 
 void RiskCycle::Run(bool is_new_second) {
   if (is_new_second) {
+    // Takeovers know only the loss between the settled marks and the current ones.
+    const bool marks_wait =
+        state_.awaits_funds && !state_.risk.is_settled && state_.risk.Has(Safeguard::kOneMove);
     for (const SymbolSlot slot : engine_.symbols.slots()) {
       if (state_.IsContract(slot)) {
-        OnSecond(slot);
+        OnSecond(slot, marks_wait);
       }
     }
-    BeginMarginChecks(state_.risk);
+    if (!marks_wait) {
+      BeginMarginChecks(state_.risk);
+    }
     state_.awaits_funds = true;
     state_.has_work = true;
   }
@@ -106,19 +112,27 @@ ContractBook RiskCycle::ReadBook(SymbolSlot slot) {
   return book;
 }
 
-void RiskCycle::OnSecond(SymbolSlot slot) {
+void RiskCycle::OnSecond(SymbolSlot slot, bool marks_wait) {
   const Symbol& symbol = engine_.symbols[slot];
   // All positions must close at one mark and after the same fundings, or the sums do not balance.
   if (state_.risk.Contract(slot).is_closing || symbol.IsClosed()) {
     return;
   }
   ContractPrices& prices = state_.Contract(slot).prices;
-  const bool is_sample_due = prices.IsSampleDue(engine_.clock.now_ns);
-  const ContractBook book = ReadBook(slot);
   const PriceGuards guards{.safeguards = state_.risk.safeguards(),
                            .is_halted = state_.IsHalted(slot),
                            .first_rate_ppm = state_.risk.Contract(slot).spec.tiers.front().rate_ppm,
-                           .settled_mark = state_.risk.Contract(slot).settled_mark};
+                           .settled_mark = state_.risk.Contract(slot).settled_mark,
+                           .is_fund_overloaded = ExcessOfFund(state_.risk, slot) != 0};
+  if (marks_wait) {
+    return positions_.WriteMarkPrice(slot,
+                                     {.next_funding_rate = prices.estimated_funding_rate(guards),
+                                      .premium = std::nullopt,
+                                      .is_funded = false,
+                                      .is_behind = true});
+  }
+  const bool is_sample_due = prices.IsSampleDue(engine_.clock.now_ns);
+  const ContractBook book = ReadBook(slot);
   const std::optional<DueFunding> funding = prices.OnSecond(engine_.clock.now_ns, book, guards);
   if (prices.mark() != 0) {
     SetMark(state_.risk, slot, prices.mark());
@@ -218,11 +232,12 @@ void RiskCycle::Report(const PositionReport& report) {
       account, symbol, report.side,
       {.what = ToSbe(report.change),
        .profit = report.profit,
-       .amount = report.change == PositionChangeReason::kLiquidationFee ? report.amount : 0,
+       .amount = ToSbe(report.change) == sbe::HoldingChange::LIQUIDATION_FEE ? report.amount : 0,
        .funding = report.change == PositionChangeReason::kFunding ? report.amount : report.funding,
        .closed_lots = report.was_short ? -report.lots : report.lots,
        .closed_notional = is_closed ? report.amount : 0,
-       .trade_id = has_trade_id ? engine_.symbols.NextTradeId(engine_.symbols[symbol]) : 0});
+       .trade_id = has_trade_id ? engine_.symbols.NextTradeId(engine_.symbols[symbol]) : 0,
+       .is_haircut = report.change == PositionChangeReason::kHaircut});
   if (is_closed) {
     SessionReporter(engine_, reporter_.events())
         .SendToAll(engine_.accounts[account].id,

@@ -2,7 +2,8 @@
 // liquidations, the insurance funds, and the closing of delisted contracts.
 //
 // A cycle starts with the first entry of each second. One entry does a limited amount of the work,
-// and the following entries continue until PerpetualState::has_work is false.
+// and the following entries continue until PerpetualState::has_work is false. Commands run between
+// those entries. Since rules 10, the marks wait for a later second if their last move is still unsettled.
 #pragma once
 
 #include <cstdint>
@@ -46,8 +47,9 @@ class RiskCycle final : public FuturesHost {
   void Report(const PositionReport& report) override;
 
  private:
-  // Updates the contract's prices, and begins a funding if one is due.
-  void OnSecond(SymbolSlot slot);
+  // Updates the contract's prices, and begins a funding if one is due. If the marks wait, it only
+  // repeats the last ones.
+  void OnSecond(SymbolSlot slot, bool marks_wait);
   [[nodiscard]] ContractBook ReadBook(SymbolSlot slot);
   // Returns false if the next entry must continue.
   bool RunFunds();

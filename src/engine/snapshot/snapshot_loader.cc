@@ -83,7 +83,8 @@ Status LoadAccounts(const Loading& in) {
     if (saved.id == 0 || in.state.accounts.Find(saved.id) != 0) {
       return Corrupt("invalid account");
     }
-    in.state.accounts.Add(saved.id, saved.status, saved.private_sequence);
+    const AccountSlot slot = in.state.accounts.Add(saved.id, saved.status, saved.private_sequence);
+    in.state.accounts.SetStatus(slot, saved.status, saved.is_restricted != 0);
     return Status::Ok();
   });
 }

@@ -98,6 +98,7 @@ SavedAccount Saved(const Account& account) {
   return {.id = account.id,
           .private_sequence = account.private_sequence,
           .status = account.status,
+          .is_restricted = account.is_restricted,
           .reserved = {}};
 }
 

@@ -71,7 +71,8 @@ struct SavedAccount {
   std::uint64_t id;
   std::uint64_t private_sequence;
   std::uint8_t status;
-  std::uint8_t reserved[7];
+  std::uint8_t is_restricted;  // since rules 10
+  std::uint8_t reserved[6];
 };
 static_assert(sizeof(SavedAccount) == 24);
 

@@ -51,9 +51,18 @@ class AccountTable {
                        .sequence_key = Mix(slot, 0x70726976) | 1,
                        .status = status,
                        .may_be_copied = false,
+                       .is_restricted = false,
                        .reserved = {}};
     by_id_.Insert(DenseHash(0, id), slot);
     digest_ += DigestOf(slot);
+    return slot;
+  }
+  // Adds an account that is frozen or restricted if its owner is. Slot 0 is an active owner.
+  AccountSlot AddLike(std::uint64_t id, AccountSlot owner) {
+    const AccountSlot slot = Add(id, sbe::AccountStatus::ACTIVE);
+    if (owner != kNoAccount) {
+      SetStatus(slot, accounts_[owner].status, accounts_[owner].is_restricted);
+    }
     return slot;
   }
   // If `slot` is 0, adds the row of a registered account and sets `slot`. Requires a free slot then.
@@ -62,9 +71,10 @@ class AccountTable {
       slot = Add(id, sbe::AccountStatus::ACTIVE);
     }
   }
-  void SetStatus(AccountSlot slot, std::uint8_t status) {
+  void SetStatus(AccountSlot slot, std::uint8_t status, bool is_restricted = false) {
     digest_ -= DigestOf(slot);
     accounts_[slot].status = status;
+    accounts_[slot].is_restricted = is_restricted;
     digest_ += DigestOf(slot);
   }
   // Numbers the account's next private event.
@@ -88,7 +98,8 @@ class AccountTable {
  private:
   [[nodiscard]] std::uint64_t DigestOf(AccountSlot slot) const {
     const Account& account = (*this)[slot];
-    return Mix(account.id, account.status, slot) + account.private_sequence * account.sequence_key;
+    return Mix(account.id, account.status + (account.is_restricted ? 256U : 0U), slot) +
+           account.private_sequence * account.sequence_key;
   }
 
   SlotPool<Account, AccountSlot> accounts_;

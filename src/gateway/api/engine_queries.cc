@@ -89,8 +89,8 @@ void AddCustodyRow(const PrivateEvent& event, CustodyRows& rows) {
     (row.kind == sbe::PaymentKind::DEPOSIT ? rows.deposits : rows.withdrawals).push_back(row);
   } else if (event.template_id == sbe::CustodyBalance::sbeTemplateId()) {
     const auto row = Decode<sbe::CustodyBalance>(event.message());
-    rows.balances.push_back(
-        {event.account, AssetId(row.asset()), TakeCustodyBalance(row), row.isFrozen() != 0});
+    rows.balances.push_back({event.account, AssetId(row.asset()), TakeCustodyBalance(row),
+                             static_cast<DebtorStatus>(row.isFrozen())});
   } else if (event.template_id == sbe::HouseFunds::sbeTemplateId()) {
     auto row = Decode<sbe::HouseFunds>(event.message());
     rows.funds.push_back({row.book(), AssetId(row.asset()), SymbolId(row.header().symbol()),

@@ -131,7 +131,7 @@ struct CustodyRows {
     AccountId account;  // none: the asset's totals
     AssetId asset;
     CustodyBalance amounts;
-    bool is_frozen = false;
+    DebtorStatus status = DebtorStatus::kActive;
   };
 
   std::vector<Terms> terms;

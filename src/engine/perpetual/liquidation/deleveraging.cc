@@ -8,6 +8,7 @@
 
 #include "engine/perpetual/liquidation/deleveraging_queue.h"
 #include "engine/perpetual/liquidation/takeover.h"
+#include "engine/perpetual/risk/held_gains.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
@@ -21,6 +22,21 @@ constexpr std::size_t kBatchSize = 64;
 constexpr std::int64_t kMaxWaivedUnits = 200;
 // For an entry's budget, this many scores count as one visited position.
 constexpr std::uint32_t kScoresPerVisit = 16;
+
+// Returns `max_lots` if they fit, and otherwise bisects.
+template <class Fits>
+std::int64_t MostLots(std::int64_t max_lots, Fits&& fits) {
+  if (fits(max_lots)) {
+    return max_lots;
+  }
+  std::int64_t low = 0;
+  std::int64_t high = max_lots;
+  while (high - low > 1) {
+    const std::int64_t middle = (low + high) / 2;
+    (fits(middle) ? low : high) = middle;
+  }
+  return low;
+}
 
 // The price of a deleveraging, for any number of lots.
 struct DeleveragingPrice {
@@ -45,10 +61,12 @@ struct DeleveragingPrice {
 // changes another account's share.
 class DeleveragingPass {
  public:
-  DeleveragingPass(FuturesState& state, std::uint32_t contract, const DeleveragingPrice& price)
+  DeleveragingPass(FuturesState& state, std::uint32_t contract, const DeleveragingPrice& price,
+                   AdlLimit limit)
       : state_(state),
         contract_(state.Contract(contract)),
         price_(price),
+        limit_(limit),
         queue_(state, contract, price.is_fund_long) {}
 
   // Allocates the lots to positions, as far as they have capacity.
@@ -70,7 +88,11 @@ class DeleveragingPass {
       if (next == 0) {
         return;
       }
-      const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next).lots));
+      const Int128 max_loss = MaxLossOf(next);
+      const std::int64_t wanted =
+          MostLots(std::min(lots, std::abs(state_.PositionAt(next).lots)), [&](std::int64_t some) {
+            return price_.LossOf(contract_.spec, some, contract_.mark) <= max_loss;
+          });
       const std::int64_t shortfall = ShortfallOf(next, wanted);
       const std::int64_t allocated =
           shortfall <= (state_.Has(Safeguard::kAdlScore) ? kMaxWaivedUnits : 0) ? wanted : 0;
@@ -152,20 +174,27 @@ class DeleveragingPass {
       return contract_.spec.Maintenance(contract_.spec.Value(lots, contract_.mark));
     };
     const std::int64_t others = health.maintenance - maintenance(held);
-    const auto is_safe = [&](std::int64_t lots) {
-      return health.equity - price_.LossOf(contract_.spec, lots, contract_.mark) >
-             Int128{others} + maintenance(held - lots);
-    };
-    if (is_safe(held)) {
-      return held;
+    const Int128 max_loss = MaxLossOf(position);
+    return MostLots(held, [&](std::int64_t lots) {
+      const Int128 loss = price_.LossOf(contract_.spec, lots, contract_.mark);
+      return loss <= max_loss && health.equity - loss > Int128{others} + maintenance(held - lots);
+    });
+  }
+
+  [[nodiscard]] Int128 MaxLossOf(std::uint32_t position) const {
+    if (limit_ == AdlLimit::kEquity) {
+      return INT64_MAX;
     }
-    std::int64_t low = 0;
-    std::int64_t high = held;
-    while (high - low > 1) {
-      const std::int64_t middle = (low + high) / 2;
-      (is_safe(middle) ? low : high) = middle;
+    const UnsettledGain gain = UnsettledGainOf(state_, IdOf(state_, position));
+    if (limit_ == AdlLimit::kEarlyTrade) {
+      const Int128 value =
+          std::abs(contract_.spec.Value(state_.PositionAt(position).lots, contract_.mark));
+      const bool is_early =
+          Int128{-gain.carried} * limits::kPpm > value * contract_.spec.tiers[0].rate_ppm;
+      return is_early ? INT64_MIN : INT64_MAX;
     }
-    return low;
+    // A position without a gain gets no allowance for rounding, or each round would take that again.
+    return gain.total() > 0 ? Int128{gain.total()} + kMaxWaivedUnits : INT64_MIN;
   }
 
   // What the margin group lacks for an equity of 0 without these lots, at the current or the
@@ -187,6 +216,7 @@ class DeleveragingPass {
   FuturesState& state_;
   const FuturesContract& contract_;
   DeleveragingPrice price_;
+  AdlLimit limit_;
   DeleveragingQueue queue_;
   std::array<Share, DeleveragingQueue::kMaxPositions> shares_;
   std::size_t count_ = 0;
@@ -207,18 +237,18 @@ std::int64_t HighScoreOf(const FuturesState& state, std::uint32_t heap) {
 }  // namespace
 
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
-                       std::int64_t lots, std::int64_t deficit) {
+                       std::int64_t lots, std::int64_t deficit, AdlLimit limit) {
   const std::int64_t held = state.PositionAt(state.PositionOfFund(contract)).lots;
   const DeleveragingPrice price{.notional = WorthOf(state.Contract(contract), held, -deficit),
                                 .lots = std::abs(held),
                                 .is_fund_long = held > 0,
                                 .rounds_up = held > 0 && state.Has(Safeguard::kAdlPrice)};
   Deleveraged done;
-  DeleveragingPass first(state, contract, price);
+  DeleveragingPass first(state, contract, price, limit);
   first.PlanFirst(lots);
   first.Book(host, done);
   if (deficit != 0 && done.lots < lots && state.Has(Safeguard::kAdlSecondPass)) {
-    DeleveragingPass second(state, contract, price);
+    DeleveragingPass second(state, contract, price, limit);
     second.PlanSecond(lots - done.lots);
     second.Book(host, done);
   }

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "engine/perpetual/liquidation/haircuts.h"
 #include "engine/perpetual/liquidation/liquidation.h"
+#include "engine/perpetual/risk/held_gains.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
@@ -18,12 +20,26 @@ constexpr std::int64_t kFundLeverageWithCredit = 10;
 // debt.
 constexpr std::int64_t kMaxRoundingUnits = 100;
 
+UnsettledGain GainOfFund(const FuturesState& state, std::uint32_t contract) {
+  return UnsettledGainOf(
+      state, {.account = FuturesState::FundOf(contract), .contract = contract, .is_short = false});
+}
+
+// The new debt that the fund's loss since the settled mark has caused. Traders have gained that much.
+std::int64_t UncoveredLossOf(const FuturesState& state, std::uint32_t contract) {
+  return std::min(-EquityOfFund(state, contract) - state.Contract(contract).old_debt,
+                  -GainOfFund(state, contract).recent);
+}
+
 std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   const Position& position = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& market = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
-    const std::int64_t loss = -std::max(UnrealisedPnl(market, position), GainOf(market, position));
+    std::int64_t loss = -std::max(UnrealisedPnl(market, position), GainOf(market, position));
+    if (state.safeguards().TracksGains()) {  // haircuts may have covered some of it
+      loss = std::min(loss, std::max<std::int64_t>(0, -GainOfFund(state, contract).recent));
+    }
     deficit = std::max(std::min(deficit, loss),
                        std::min(deficit - market.old_debt, loss + kMaxRoundingUnits));
   }
@@ -52,6 +68,13 @@ std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
   return ForcedLimit(market, position.lots, std::max<std::int64_t>(0, spare));
 }
 
+Deleveraged DeleverageDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract,
+                              AdlLimit limit) {
+  const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
+  const std::int64_t deficit = lots == 0 ? 0 : DeficitOf(state, contract);
+  return deficit == 0 ? Deleveraged{} : Deleverage(state, host, contract, lots, deficit, limit);
+}
+
 }  // namespace
 
 std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract) {
@@ -67,6 +90,22 @@ std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract) {
                                 std::max<std::int64_t>(0, profit) - EquityOfFund(state, contract));
 }
 
+std::int64_t HeldGainOfFund(const FuturesState& state, std::uint32_t contract) {
+  const UnsettledGain gain = GainOfFund(state, contract);
+  return state.Has(Safeguard::kHeldGains) ? std::max<std::int64_t>({0, gain.recent, gain.total()})
+                                          : 0;
+}
+
+std::int64_t ExcessOfFund(const FuturesState& state, std::uint32_t contract) {
+  const FuturesContract& market = state.Contract(contract);
+  const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
+  const Int128 leverage =
+      state.Has(Safeguard::kFeeCredit) ? kFundLeverageWithCredit : kFundLeverage;
+  const Int128 max_lots =
+      leverage * CushionOf(state, contract) * market.spec.LotsPerUnit() / market.mark;
+  return ToAmount(std::max<Int128>(0, lots - max_lots));
+}
+
 std::int64_t SurplusOfFund(const FuturesState& state, std::uint32_t contract) {
   const FuturesContract& market = state.Contract(contract);
   if (market.is_stale && market.long_lots != 0) {
@@ -77,14 +116,30 @@ std::int64_t SurplusOfFund(const FuturesState& state, std::uint32_t contract) {
                          market.spec.Maintenance(market.spec.Value(market.long_lots, market.mark));
   const std::int64_t realised =
       std::min(state.Account(FuturesState::FundOf(contract)).wallet, EquityOfFund(state, contract));
-  return ToAmount(std::max<Int128>(0, realised - reserve));
+  return ToAmount(std::max<Int128>(0, realised - reserve - HeldGainOfFund(state, contract)));
 }
 
+// Each remedy is less fair than the one before, and runs only if that one has nothing more to take.
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
-  const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
-  const std::int64_t deficit =
-      lots == 0 || state.Contract(contract).is_stale ? 0 : DeficitOf(state, contract);
-  return deficit == 0 ? Deleveraged{} : Deleverage(state, host, contract, lots, deficit);
+  if (state.Contract(contract).is_stale) {
+    return {};
+  }
+  const AdlLimit limit = state.Has(Safeguard::kAdlGains) ? AdlLimit::kGain : AdlLimit::kEquity;
+  Deleveraged done = DeleverageDeficit(state, host, contract, limit);
+  const auto due = [&] { return done.needs_checks ? 0 : UncoveredLossOf(state, contract); };
+  for (const Carried carried : {Carried::kCounts, Carried::kIgnored}) {
+    if (state.Has(Safeguard::kHaircuts) && due() > 0) {
+      done.visited += kMaxHaircuts;
+      done.needs_checks = TakeHaircuts(state, host, contract, due(), carried);
+    }
+  }
+  if (limit == AdlLimit::kGain && due() > 0) {
+    const Deleveraged rest = DeleverageDeficit(state, host, contract, AdlLimit::kEquity);
+    done.lots += rest.lots;
+    done.visited += rest.visited;
+    done.needs_checks = rest.needs_checks;
+  }
+  return done;
 }
 
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
@@ -110,14 +165,11 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
               !host.IsBusy();
   }
 
-  const std::int64_t left = std::abs(position.lots);
-  const Int128 leverage =
-      state.Has(Safeguard::kFeeCredit) ? kFundLeverageWithCredit : kFundLeverage;
-  const Int128 max_lots =
-      leverage * CushionOf(state, contract) * market.spec.LotsPerUnit() / market.mark;
-  if (left > max_lots && !host.IsBusy()) {
-    const std::int64_t excess = left - static_cast<std::int64_t>(max_lots);
-    step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;
+  if (const std::int64_t excess = ExcessOfFund(state, contract); excess != 0 && !host.IsBusy()) {
+    const AdlLimit limit =
+        state.Has(Safeguard::kEarlyTrades) ? AdlLimit::kEarlyTrade : AdlLimit::kEquity;
+    step.deleveraged =
+        Deleverage(state, host, contract, excess, DeficitOf(state, contract), limit).lots;
   }
   step.kept = std::abs(position.lots);
   return step;

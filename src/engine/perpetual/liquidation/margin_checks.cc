@@ -8,6 +8,7 @@
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/liquidation.h"
+#include "engine/perpetual/risk/held_gains.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_prefetch.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
@@ -147,6 +148,7 @@ void ForEachContract(FuturesState& state, Visit&& visit) {
 
 // A contract that a halt froze in mid-second settles when it trades again.
 void SettleMarks(FuturesState& state) {
+  SettleTrades(state);
   ForEachContract(state, [](std::uint32_t /*number*/, FuturesContract& contract) {
     contract.settled_mark = contract.is_stale ? contract.settled_mark : contract.mark;
   });
@@ -240,7 +242,7 @@ void EndSecond(FuturesState& state) {
     SettleMarks(state);
   }
   ForEachContract(state, [&](std::uint32_t number, FuturesContract& contract) {
-    if (contract.old_debt != 0) {
+    if (contract.old_debt != 0 && HeldGainOfFund(state, number) == 0) {
       contract.old_debt = std::min(contract.old_debt, DebtOfFund(state, number));
     }
   });
@@ -253,6 +255,12 @@ void BeginSafeguards(FuturesState& state) {
     contract.old_debt = DebtOfFund(state, number);
     contract.is_stale = contract.is_stale && !contract.is_closing;
     ChangeSpec(state, number, contract.spec);
+  });
+}
+
+void EndUnpaidCredit(FuturesState& state) {
+  ForEachContract(state, [&](std::uint32_t number, const FuturesContract& /*contract*/) {
+    state.ContractAccountAt(state.PositionOfFund(number) / 2).fee_credit = 0;
   });
 }
 

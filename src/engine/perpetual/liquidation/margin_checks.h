@@ -39,5 +39,7 @@ void EndSecond(FuturesState& state);
 // Activates rules 8: marks become the settled marks, the insurance funds' debts are recorded, and
 // all margin groups are rechecked.
 void BeginSafeguards(FuturesState& state);
+// Activates rules 10: the insurance funds lose the fee credit that they have never received.
+void EndUnpaidCredit(FuturesState& state);
 
 }  // namespace lockstep

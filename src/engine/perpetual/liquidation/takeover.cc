@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <tuple>
 
+#include "engine/perpetual/liquidation/haircuts.h"
+#include "engine/perpetual/risk/held_gains.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {
@@ -37,6 +39,47 @@ Amounts SharesByMargin(std::span<const MarginGroupPosition> positions,
   return shares;
 }
 
+// What passes to the fund with a position.
+enum class OwnPnl : std::uint8_t {
+  kHeld,    // its held gain, or the loss that both its mark and its trades show
+  kMarked,  // its PnL from the mark's move; the only one before rules 10
+  kRecent   // that and the PnL of its trades
+};
+
+std::int64_t PnlOf(const FuturesState& state, std::uint32_t position, OwnPnl kind) {
+  const PositionId id = IdOf(state, position);
+  const std::int64_t moved = GainOf(state.Contract(id.contract), state.PositionAt(position));
+  const UnsettledGain gain = UnsettledGainOf(state, id);
+  return kind == OwnPnl::kHeld
+             ? std::max({gain.recent, gain.total(), std::min<std::int64_t>(0, moved)})
+         : kind == OwnPnl::kMarked ? moved
+                                   : gain.recent;
+}
+
+// The equity that is left after each position's own PnL.
+std::int64_t CoverOf(const FuturesState& state, std::span<const MarginGroupPosition> positions,
+                     Int128 equity, OwnPnl kind) {
+  for (const MarginGroupPosition& position : positions) {
+    equity -= PnlOf(state, position.position, kind);
+  }
+  return ToAmount(equity);
+}
+
+// A liquidation may have spent a held gain. And if a halt has joined two moves of the mark, only the
+// trades show the loss of a position that opened in between.
+OwnPnl CoveredPnlOf(const FuturesState& state, std::span<const MarginGroupPosition> positions,
+                    std::int64_t equity) {
+  if (!state.Has(Safeguard::kHaircuts)) {
+    return OwnPnl::kMarked;
+  }
+  for (const OwnPnl kind : {OwnPnl::kHeld, OwnPnl::kMarked}) {
+    if (CoverOf(state, positions, equity, kind) >= 0) {
+      return kind;
+    }
+  }
+  return OwnPnl::kRecent;
+}
+
 // Each position keeps its own PnL since the settled marks. The group's equity at those marks covers
 // the losses first.
 Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosition> positions,
@@ -44,12 +87,11 @@ Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosi
   Amounts shares{};
   Amounts losses{};
   Amounts margins{};
+  const OwnPnl kind = CoveredPnlOf(state, positions, health.equity);
   Int128 before = health.equity;
   Int128 lost = 0;
   for (std::size_t i = 0; i < positions.size(); ++i) {
-    const std::uint32_t position = positions[i].position;
-    shares[i] = GainOf(state.Contract(state.ContractAccountOf(position).contract),
-                       state.PositionAt(position));
+    shares[i] = PnlOf(state, positions[i].position, kind);
     losses[i] = std::max<std::int64_t>(0, -shares[i]);
     margins[i] = std::max<std::int64_t>(1, positions[i].maintenance);
     before -= shares[i];
@@ -100,9 +142,17 @@ std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots, std::in
 }
 
 void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& group,
-              const MarginGroupHealth& health) {
+              MarginGroupHealth health) {
   const SortedPositions sorted(state, group);
   const std::span<const MarginGroupPosition> positions = sorted.all();
+  if (positions.empty() || positions.front().stays) {
+    return;
+  }
+  if (group.contract == 0 && state.Has(Safeguard::kHaircuts)) {
+    // Otherwise a gain that one contract's fund may need would cover a loss in another contract.
+    health.equity -= SurrenderGains(state, host, group.account,
+                                    CoverOf(state, positions, health.equity, OwnPnl::kHeld));
+  }
   const Amounts shares = state.Has(Safeguard::kSettledShares)
                              ? SettledShares(state, positions, health)
                              : SharesByMargin(positions, health);

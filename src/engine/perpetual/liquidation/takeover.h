@@ -49,6 +49,6 @@ class SortedPositions {
 
 // Afterwards the group's equity is 0, or the sum of the shares of the positions that stay.
 void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& group,
-              const MarginGroupHealth& health);
+              MarginGroupHealth health);
 
 }  // namespace lockstep

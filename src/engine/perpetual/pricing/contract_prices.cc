@@ -24,6 +24,10 @@ std::int64_t ContractPrices::CapNow(const PriceGuards& guards, bool was_stale) c
   if ((was_stale || index_.is_stale()) && guards.safeguards.Has(Safeguard::kHaltFreezes)) {
     return 0;
   }
+  // Such a fund could not pay, and no haircut would recover its debt.
+  if (guards.is_fund_overloaded && guards.safeguards.Has(Safeguard::kEarlyTrades)) {
+    return 0;
+  }
   // Margin groups were last checked at the settled mark. A higher mark must not make them pay more.
   if (guards.safeguards.Has(Safeguard::kFundingCap) && mark_ > guards.settled_mark) {
     return static_cast<std::int64_t>(Int128{guards.FundingCap()} * guards.settled_mark / mark_);

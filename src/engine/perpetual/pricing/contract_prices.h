@@ -38,6 +38,7 @@ struct PriceGuards {
   bool is_halted = false;
   std::int32_t first_rate_ppm = 0;  // the maintenance rate of the first tier
   std::int64_t settled_mark = 0;
+  bool is_fund_overloaded = false;  // the insurance fund holds more lots than its equity allows
 
   // The max funding rate. A margin group that has escaped takeover holds 3/4 of its maintenance
   // margin, so it can pay that much.

@@ -5,9 +5,13 @@
 #include <cstdlib>
 
 #include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/held_gains.h"
 
 namespace lockstep {
 namespace {
+
+// As far from the mark as a liquidation may trade.
+constexpr std::int64_t kRestrictedPercent = 1;
 
 std::size_t SideIndex(PositionSide side) { return side == PositionSide::kShort ? 1 : 0; }
 
@@ -37,13 +41,16 @@ class FillTrial::Books {
   Copy& position_;
 };
 
-FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract)
+FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract,
+                     bool is_restricted)
     : positions_{},
       wallet_(state.Account(account).wallet),
       elsewhere_{},
-      leverage_(0),
+      held_elsewhere_(0),
       safeguards_(state.safeguards()),
-      is_isolated_(false) {
+      leverage_(0),
+      is_isolated_(false),
+      is_restricted_(is_restricted) {
   const FuturesContract& market = state.Contract(contract);
   const std::uint32_t slot = state.FindContractAccount(account, contract);
   if (state.Account(account).contract_accounts > (slot != 0 ? 1 : 0)) {
@@ -57,10 +64,49 @@ FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint
     is_isolated_ = contract_account.is_isolated;
     for (std::size_t i = 0; i < positions_.size(); ++i) {
       const Position& position = contract_account.positions[i];
-      positions_[i] = {.lots = position.lots, .cost = position.cost, .isolated = position.isolated};
+      positions_[i] = {
+          .lots = position.lots, .cost = position.cost, .isolated = position.isolated, .traded = 0};
       (is_isolated_ ? positions_[i].isolated : wallet_) -= FundingDue(market, position);
     }
   }
+  if (safeguards_.Has(Safeguard::kHeldGains)) {
+    Int128 held = elsewhere_.mark_gains;
+    state.unsettled.ForEachOf(account, [&](const UnsettledTrades::Row& row) {
+      if (row.contract == contract) {
+        positions_[row.is_short ? 1 : 0].traded = HeldOfTrades(row);
+      } else {
+        held += HeldForRow(state, row);
+      }
+    });
+    held_elsewhere_ = ToAmount(held);
+  }
+}
+
+Int128 FillTrial::HeldHere(const FuturesContract& contract) const {
+  if (!safeguards_.Has(Safeguard::kHeldGains)) {
+    return 0;
+  }
+  Int128 held = 0;
+  for (const Copy& position : positions_) {
+    if (is_isolated_) {
+      held += HeldForIsolated(contract, position.traded, position.lots,
+                              Int128{position.isolated} - position.cost);
+    } else if (contract.mark == contract.settled_mark) {
+      held += std::max<std::int64_t>(0, position.traded);
+    } else {
+      held += std::max<Int128>(0, Int128{position.traded} +
+                                      contract.spec.Value(position.lots, contract.mark) -
+                                      contract.spec.Value(position.lots, contract.settled_mark));
+    }
+  }
+  return held;
+}
+
+bool FillTrial::ClosesNearMark(const FuturesContract& contract, const Fill& fill) const {
+  const Int128 value = contract.spec.Value(std::abs(fill.lots), contract.mark);
+  const Int128 loss = fill.lots > 0 ? fill.notional - value : value - fill.notional;
+  return std::abs(fill.lots) <= Reducible(fill.side, fill.lots > 0) &&
+         100 * loss <= kRestrictedPercent * value;
 }
 
 // The totals of one margin group.
@@ -124,7 +170,7 @@ bool FillTrial::ShiftsMargin(const FuturesContract& contract, const Fill& fill) 
     return false;
   }
   FillTrial booked = *this;
-  booked.Book(fill);
+  booked.Book(contract, fill);
   const FrozenRisk before = FrozenRiskOf(contract, fill.side);
   const FrozenRisk after = booked.FrozenRiskOf(contract, fill.side);
   const bool is_smaller = Int128{after.net_lots} * (before.net_lots - after.net_lots) >= 0;
@@ -133,7 +179,10 @@ bool FillTrial::ShiftsMargin(const FuturesContract& contract, const Fill& fill) 
           (after.cover + kRoundingUnits) * before.margin < before.cover * after.margin);
 }
 
-BookedAmounts FillTrial::Book(const Fill& fill) {
+BookedAmounts FillTrial::Book(const FuturesContract& contract, const Fill& fill) {
+  Copy& position = positions_[SideIndex(fill.side)];
+  position.traded = ToAmount(Int128{position.traded} +
+                             GainOfFill(contract, position.lots, fill.lots, fill.notional));
   Books books(*this, fill.side);
   return BookAmounts(books, {.lots = fill.lots,
                              .notional = fill.notional,
@@ -147,20 +196,24 @@ bool FillTrial::BookAndCheck(const FuturesContract& contract, const Fill& fill) 
       ShiftsMargin(contract, fill)) {
     return false;
   }
-  const std::int64_t wallet_before = wallet_;
-  if (Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
+  if (is_restricted_ && !ClosesNearMark(contract, fill)) [[unlikely]] {
+    return false;
+  }
+  const Int128 wallet_before = is_isolated_ ? wallet_ - HeldHere(contract) : 0;
+  if (Book(contract, fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;
   }
   const Copy& changed = positions_[SideIndex(fill.side)];
   const bool opens = fill.lots > 0 ? changed.lots > 0 : changed.lots < 0;
-  Sums cross{.equity = Int128{wallet_} + elsewhere_.equity,
+  const Int128 wallet = wallet_ - HeldHere(contract);
+  Sums cross{.equity = wallet + elsewhere_.equity - held_elsewhere_,
              .maintenance = elsewhere_.maintenance,
              .frozen_margin = elsewhere_.frozen_margin,
              .positions = elsewhere_.positions};
   if (is_isolated_) {
     Sums isolated;
     Add(contract, changed, isolated);
-    return IsEnough(isolated, opens) && (wallet_ >= wallet_before || IsEnough(cross, opens));
+    return IsEnough(isolated, opens) && (wallet >= wallet_before || IsEnough(cross, opens));
   }
   for (const Copy& position : positions_) {
     Add(contract, position, cross);

@@ -21,7 +21,9 @@ namespace lockstep {
 class FillTrial {
  public:
   FillTrial() = default;
-  FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract);
+  // A restricted account can afford only to close lots near the mark.
+  FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract,
+            bool is_restricted = false);
 
   // One side of a trade.
   struct Fill {
@@ -38,7 +40,7 @@ class FillTrial {
   // Like CanAfford, but faster: a result of false leaves the trial unusable.
   [[nodiscard]] bool BookAndCheck(const FuturesContract& contract, const Fill& fill);
   // Books the fill unconditionally.
-  BookedAmounts Book(const Fill& fill);
+  BookedAmounts Book(const FuturesContract& contract, const Fill& fill);
   // How many lots an order in this direction can close now.
   [[nodiscard]] std::int64_t Reducible(PositionSide side, bool is_buy) const;
 
@@ -49,6 +51,7 @@ class FillTrial {
     std::int64_t lots;
     std::int64_t cost;
     std::int64_t isolated;
+    std::int64_t traded;  // HeldOfTrades
   };
 
   struct Sums;
@@ -59,6 +62,9 @@ class FillTrial {
   // frozen mark would hide.
   [[nodiscard, gnu::cold, gnu::noinline]] bool ShiftsMargin(const FuturesContract& contract,
                                                             const Fill& fill) const;
+  [[nodiscard]] bool ClosesNearMark(const FuturesContract& contract, const Fill& fill) const;
+  // The gains that the cross margin group holds for the two positions (held_gains.h).
+  [[nodiscard]] Int128 HeldHere(const FuturesContract& contract) const;
   void Add(const FuturesContract& contract, const Copy& position, Sums& sums) const;
   // `opens` says whether the fill opened lots.
   [[nodiscard]] bool IsEnough(const Sums& sums, bool opens) const;
@@ -66,9 +72,11 @@ class FillTrial {
   std::array<Copy, 2> positions_;
   std::int64_t wallet_;
   MarginGroupHealth elsewhere_;  // of the cross positions in other contracts
-  std::int32_t leverage_;
+  std::int64_t held_elsewhere_;
   Safeguards safeguards_;
+  std::int32_t leverage_;
   bool is_isolated_;
+  bool is_restricted_;
 };
 
 }  // namespace lockstep

@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/held_gains.h"
 
 namespace lockstep {
 namespace {
@@ -50,6 +51,8 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& group,
   Int128 maintenance = 0;
   Int128 frozen_margin = 0;
   Int128 frozen_maintenance = 0;
+  Int128 mark_gains = 0;
+  Int128 mark_losses = 0;
   std::uint32_t positions = 0;
   std::uint32_t frozen = 0;
   ForEachPosition(state, group, [&](std::uint32_t position) {
@@ -67,13 +70,19 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& group,
       frozen_maintenance += contract.spec.Maintenance(value);
       ++frozen;
     }
+    if (contract.mark != contract.settled_mark) [[unlikely]] {
+      const std::int64_t gain = GainOf(contract, record);
+      (gain > 0 ? mark_gains : mark_losses) += Absolute(gain);
+    }
   });
   return {.equity = ToAmount(equity),
           .maintenance = ToAmount(maintenance),
           .positions = positions,
           .frozen = frozen,
           .frozen_margin = ToAmount(frozen_margin),
-          .frozen_maintenance = ToAmount(frozen_maintenance)};
+          .frozen_maintenance = ToAmount(frozen_maintenance),
+          .mark_gains = ToAmount(mark_gains),
+          .mark_losses = ToAmount(mark_losses)};
 }
 
 // Solves equity = maintenance margin for one contract. In hedge mode two positions move with its
@@ -157,10 +166,11 @@ MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t accou
 
 std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& group) {
   const MarginGroupHealth health = HealthOf(state, group);
+  const std::int64_t held = HeldGains(state, group, health);
   if (health.positions == 0 || (!state.Has(Safeguard::kHealthy) && health.frozen_margin == 0)) {
-    return limits::kMaxAmount;
+    return held == 0 ? limits::kMaxAmount : health.equity - held;
   }
-  return ToAmount(Int128{health.equity} - health.maintenance - health.frozen_margin - 1);
+  return ToAmount(Int128{health.equity} - held - health.maintenance - health.frozen_margin - 1);
 }
 
 std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {

@@ -22,12 +22,13 @@ struct ForcedOrder {
 // Changes to positions and wallets that are not trades. They do not affect the last price, candles
 // or volume.
 enum class PositionChangeReason : std::uint8_t {
-  kFunding,        // paid or received
-  kRemainder,      // the rounding remainder of funding or delisting, to the insurance fund
-  kTakeover,       // the insurance fund takes over the position
-  kDeleveraging,   // the position is closed against the insurance fund's position
-  kDelisting,      // the position is closed at the last mark
-  kLiquidationFee  // paid to the insurance fund
+  kFunding,         // paid or received
+  kRemainder,       // the rounding remainder of funding or delisting, to the insurance fund
+  kTakeover,        // the insurance fund takes over the position
+  kDeleveraging,    // the position is closed against the insurance fund's position
+  kDelisting,       // the position is closed at the last mark
+  kLiquidationFee,  // paid to the insurance fund
+  kHaircut          // a gain that is paid to the insurance fund
 };
 
 struct PositionReport {

@@ -64,7 +64,8 @@ struct ContractAccount {
   std::array<MarginStatus, 2> margin_statuses;  // by position, if they are isolated
   std::uint8_t reserved;
   // Since rules 9: the fees that the open lots have earned the exchange. An insurance fund may give
-  // up this much to sell the lots, and an accomplice who buys them still gains nothing.
+  // up this much to sell the lots, and an accomplice who buys them still gains nothing. Since rules
+  // 10, the fee account pays a fund its credit.
   std::int64_t fee_credit;
   std::array<Position, 2> positions;  // kBoth or kLong, and kShort
 };
@@ -86,6 +87,7 @@ struct FuturesContract {
   std::int64_t settled_mark;
   std::int64_t old_debt;   // the remainder of the insurance fund's debt from before rules 8
   std::int64_t pot;        // funding that has been paid but not yet received
+  std::int64_t new_fees;   // that the insurance fund has received in this entry, for the ledger
   std::int64_t net_lots;   // of all positions: always 0 between commands
   std::int64_t long_lots;  // of all long positions: the open interest
   std::uint32_t first;     // the list of positions, in opening order

@@ -59,7 +59,7 @@ class FuturesReader {
     has_totals_ = futures.version >= kFuturesVersionWithTotals;
     has_safeguards_ = futures.version >= kFuturesVersionWithSafeguards;
     has_fee_credit_ = futures.version >= kFuturesVersionWithFeeCredit;
-    if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithFeeCredit) {
+    if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithGains) {
       return Corrupt("unknown futures state version");
     }
     if (has_totals_) {
@@ -88,6 +88,10 @@ class FuturesReader {
     if (status.ok()) {
       status = ReadAll<SavedMarginCheck>(
           reader_, [&](const SavedMarginCheck& saved) { return AddMarginCheck(saved); });
+    }
+    if (status.ok() && futures.version >= kFuturesVersionWithGains) {
+      status = ReadAll<SavedUnsettledTrade>(
+          reader_, [&](const SavedUnsettledTrade& saved) { return AddUnsettledTrade(saved); });
     }
     state_.next_threshold_contract = futures.next_threshold_contract;
     state_.positions_opened = futures.opened;
@@ -285,6 +289,25 @@ class FuturesReader {
       return Corrupt("a margin group is in an unknown list");
     }
     state_.check_queue.MoveTo(saved.list, number);
+    return Status::Ok();
+  }
+
+  Status AddUnsettledTrade(const SavedUnsettledTrade& saved) {
+    const UnsettledTrades::Row row{.gain = saved.gain,
+                                   .carried = saved.carried,
+                                   .early = saved.early,
+                                   .account = saved.account,
+                                   .contract = saved.contract,
+                                   .next = 0,
+                                   .settlements = saved.settlements,
+                                   .is_short = saved.is_short != 0,
+                                   .is_isolated = saved.is_isolated != 0};
+    if (!IsAccount(row.account) || !IsContract(row.contract) || !IsAmount(row.gain) ||
+        !IsAmount(row.carried) || !IsAmount(row.early) || !state_.unsettled.HasRoom() ||
+        state_.unsettled.Find(row.id()) != 0) {
+      return Corrupt("an unsettled trade does not fit");
+    }
+    state_.unsettled.Append(row);
     return Status::Ok();
   }
 

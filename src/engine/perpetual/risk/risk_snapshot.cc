@@ -1,5 +1,6 @@
 #include "engine/perpetual/risk/risk_snapshot.h"
 
+#include <algorithm>
 #include <bit>
 #include <span>
 
@@ -134,14 +135,31 @@ bool WriteMarginChecks(const FuturesState& state, SnapshotWriter& writer) {
   return is_written && WriteEnd<SavedMarginCheck>(writer);
 }
 
+bool WriteUnsettledTrades(const FuturesState& state, SnapshotWriter& writer) {
+  const auto write = [&](const UnsettledTrades::Row& row) {
+    return WriteRecord(writer, SavedUnsettledTrade{.account = row.account,
+                                                   .contract = row.contract,
+                                                   .gain = row.gain,
+                                                   .carried = row.carried,
+                                                   .early = row.early,
+                                                   .settlements = row.settlements,
+                                                   .is_short = row.is_short,
+                                                   .is_isolated = row.is_isolated,
+                                                   .reserved = {}});
+  };
+  return std::ranges::all_of(state.unsettled.rows(), write) &&
+         WriteEnd<SavedUnsettledTrade>(writer);
+}
+
 }  // namespace
 
 bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   const std::uint32_t contracts = static_cast<std::uint32_t>(state.sizes().contracts);
-  const std::uint32_t version = state.Has(Safeguard::kFeeCredit) ? kFuturesVersionWithFeeCredit
-                                : state.safeguards().HasAny()    ? kFuturesVersionWithSafeguards
-                                : state.counts_realised()        ? kFuturesVersionWithTotals
-                                                                 : kFuturesVersion;
+  const std::uint32_t version = state.safeguards().TracksGains()   ? kFuturesVersionWithGains
+                                : state.Has(Safeguard::kFeeCredit) ? kFuturesVersionWithFeeCredit
+                                : state.safeguards().HasAny()      ? kFuturesVersionWithSafeguards
+                                : state.counts_realised()          ? kFuturesVersionWithTotals
+                                                                   : kFuturesVersion;
   bool is_written =
       WriteRecord(writer, SavedFutures{.version = version,
                                        .next_threshold_contract = state.next_threshold_contract,
@@ -166,7 +184,8 @@ bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
     is_written = !state.Contract(contract).Exists() || WritePositions(state, contract, writer);
   }
-  return is_written && WriteMarginChecks(state, writer);
+  return is_written && WriteMarginChecks(state, writer) &&
+         (version < kFuturesVersionWithGains || WriteUnsettledTrades(state, writer));
 }
 
 }  // namespace lockstep

@@ -11,6 +11,7 @@
 //   SavedPosition        for each SavedContract, its positions in opening order. Since version 2,
 //                        each is followed by its SavedTotals
 //   SavedMarginCheck     the queued margin groups, in the order of MarginGroupQueue::kLists
+//   SavedUnsettledTrade  since version 5: the rows of UnsettledTrades, in their order
 //
 // The records are the file format, so they never change: a new field needs a new version. The slots
 // of contract accounts are not saved.
@@ -31,6 +32,7 @@ inline constexpr std::uint32_t kFuturesVersion = 1;
 inline constexpr std::uint32_t kFuturesVersionWithTotals = 2;  // FuturesState::counts_realised
 inline constexpr std::uint32_t kFuturesVersionWithSafeguards = 3;
 inline constexpr std::uint32_t kFuturesVersionWithFeeCredit = 4;
+inline constexpr std::uint32_t kFuturesVersionWithGains = 5;
 inline constexpr std::uint32_t kSavedEnd = UINT32_MAX;
 
 // A 128-bit number, the lower half first.
@@ -127,6 +129,19 @@ struct SavedMarginCheck {
   std::array<std::uint8_t, 6> reserved;
 };
 static_assert(sizeof(SavedMarginCheck) == 16);
+
+struct SavedUnsettledTrade {
+  std::uint32_t account;
+  std::uint32_t contract;
+  std::int64_t gain;
+  std::int64_t carried;
+  std::int64_t early;
+  std::uint8_t settlements;
+  std::uint8_t is_short;
+  std::uint8_t is_isolated;
+  std::array<std::uint8_t, 5> reserved;
+};
+static_assert(sizeof(SavedUnsettledTrade) == 40);
 
 // Returns false if the writer failed. Allocates nothing.
 [[nodiscard]] bool WriteFutures(const FuturesState& state, SnapshotWriter& writer);

@@ -5,6 +5,7 @@
 
 #include "engine/perpetual/risk/fill_booking.h"
 #include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/held_gains.h"
 
 namespace lockstep {
 namespace {
@@ -77,6 +78,29 @@ std::int64_t BookFeeCredit(ContractAccount& account, std::int64_t held, const Po
   return released;
 }
 
+// The fund gets only the credit that the fee account can pay. The operator may have collected the rest.
+void PayFeeCredit(FuturesState& state, std::uint32_t contract, std::int64_t held, std::int64_t lots,
+                  std::int64_t credit) {
+  const std::int64_t size = std::abs(lots);
+  const std::int64_t opened = size - std::clamp<std::int64_t>(lots > 0 ? -held : held, 0, size);
+  const std::int64_t paid =
+      ToAmount(std::clamp<Int128>(state.sums().fees, 0, ShareOf(credit, opened, size)));
+  ContractAccount& fund = state.ContractAccountAt(state.PositionOfFund(contract) / 2);
+  fund.fee_credit = ToAmount(Int128{fund.fee_credit} + paid);
+  state.AddFees(-paid);
+  state.AddWallet(fund.account, paid);
+  state.Contract(contract).new_fees += paid;
+}
+
+TradeResult EndTrade(FuturesState& state, const TradeResult& result, std::int64_t maker_lots,
+                     std::int64_t notional) {
+  if (state.Has(Safeguard::kEarlyTrades)) {
+    CarryIfEarly(state, result.maker.unsettled_row, result.taker.unsettled_row, maker_lots,
+                 notional);
+  }
+  return result;
+}
+
 }  // namespace
 
 FillResult BookFill(FuturesState& state, const PositionFill& fill) {
@@ -92,6 +116,12 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
       state.Has(Safeguard::kFeeCredit)
           ? BookFeeCredit(state.ContractAccountAt(contract_account_slot), record.lots, fill)
           : 0;
+  const std::uint32_t row =
+      state.safeguards().TracksGains()
+          ? state.unsettled.Add(
+                IdOf(state, position), books.is_isolated(),
+                GainOfFill(state.Contract(fill.contract), record.lots, fill.lots, fill.notional))
+          : 0;
   const FillAmounts amounts{.lots = fill.lots,
                             .notional = fill.notional,
                             .fee = fill.fee,
@@ -102,7 +132,11 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   if (state.counts_realised()) {
     record.realised = ToAmount(Int128{realised} + profit);
   }
-  return {.profit = profit, .fee = fill.fee, .funding = funding, .fee_credit = fee_credit};
+  return {.profit = profit,
+          .fee = fill.fee,
+          .funding = funding,
+          .fee_credit = fee_credit,
+          .unsettled_row = row};
 }
 
 void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t position,
@@ -113,7 +147,13 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t posi
   const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = PositionSide::kBoth};
   const std::int64_t lots = state.PositionAt(position).lots > 0 ? handover.lots : -handover.lots;
   const FillResult closed = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
-  BookParty(state, contract, handover.notional, {fund, lots, 0, false, closed.fee_credit});
+  const std::int64_t held = state.PositionAt(state.PositionOfFund(contract)).lots;
+  const bool is_paid = state.Has(Safeguard::kPaidCredit);
+  BookParty(state, contract, handover.notional,
+            {fund, lots, 0, false, is_paid ? 0 : closed.fee_credit});
+  if (is_paid) {
+    PayFeeCredit(state, contract, held, lots, closed.fee_credit);
+  }
   host.Report({.change = handover.change,
                .account = owner.account,
                .contract = contract,
@@ -147,7 +187,7 @@ TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
   const FillResult taker =
       BookParty(state, trade.contract, notional,
                 {trade.taker, taken, fees.taker, false, CreditOf(fees.taker, fees.maker)});
-  return {.maker = maker, .taker = taker};
+  return EndTrade(state, {.maker = maker, .taker = taker}, -taken, notional);
 }
 
 TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
@@ -163,7 +203,7 @@ TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
                 {maker, -taken, fees.maker, false, CreditOf(fees.maker, fees.taker)});
   const FillResult forced = BookParty(state_, order_.contract, notional,
                                       {{order_.account, order_.side}, taken, 0, keeps_margin_});
-  return {.maker = maker_result, .taker = forced};
+  return EndTrade(state_, {.maker = maker_result, .taker = forced}, -taken, notional);
 }
 
 }  // namespace lockstep

@@ -35,8 +35,9 @@ struct PositionFill {
 struct FillResult {
   std::int64_t profit;  // realised
   std::int64_t fee;
-  std::int64_t funding;         // owed before the trade and paid now; below 0: received
-  std::int64_t fee_credit = 0;  // of the closed lots
+  std::int64_t funding;             // owed before the trade and paid now; below 0: received
+  std::int64_t fee_credit = 0;      // of the closed lots
+  std::uint32_t unsettled_row = 0;  // since rules 10
 };
 
 // Requires FuturesState::HasRoomFor. In hedge mode, the fill must not close more lots than the
