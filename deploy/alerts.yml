@@ -268,7 +268,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Customers on {{ $labels.instance }} have spent deposits that their network has lost, and still owe them."
-          runbook: "lockstep admin custody deposits names them. They were frozen: collect their other funds or bear the loss, then unfreeze them."
+          runbook: "lockstep admin custody deposits names them. They are restricted until the debt is paid: collect their other funds or bear the loss."
           docs: docs/custody.md#a-reorganisation
       - alert: LockstepBackupStale
         expr: lockstep_backup_age_seconds > 300

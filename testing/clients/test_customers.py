@@ -200,7 +200,7 @@ def test_money_is_managed_through_the_coordinator(venue):
     assert page.headers["Content-Type"].startswith("text/csv") and page.headers["X-Lockstep-Next"]
 
 
-def test_a_shortfall_freezes_the_customer_on_all_clusters_even_if_no_coordinator_saw_the_reversal(venue):
+def test_a_shortfall_restricts_the_customer_on_all_clusters_even_if_no_coordinator_saw_the_reversal(venue):
     erin = Customer(venue, "erin")
     lost = f"USDT PLAY 5000 --id lost --account {erin.sub}"
     venue.run("custody terms USDT PLAY")
@@ -221,14 +221,12 @@ def test_a_shortfall_freezes_the_customer_on_all_clusters_even_if_no_coordinator
     assert "shortfall=3400" in venue.run(f"custody reverse {lost}", "CUSTODY").stdout
     assert "3400" in venue.run("custody deposits", "SUPPORT").stdout
 
-    # Accounts are unfrozen one by one. The second debtor shows that the Coordinator has looked in between.
+    # The restriction ends with the debt, but an operator's freeze stays.
+    venue.run(f"account disable {erin.main}")
+    venue.run(f"custody deposit USDT PLAY 3400 --id paid --account {erin.sub}", "CUSTODY")
+    wait_until(lambda: {venue.account(cluster, erin.sub)["status"] for cluster in "AB"} == {"ACTIVE"} and venue.run("actions").stdout == "none\n")
+    assert {venue.account(cluster, erin.main)["status"] for cluster in "AB"} == {"DISABLED"}
     venue.run(f"account enable {erin.main}")
-    frank = Customer(venue, "frank")
-    venue.run(f"custody deposit USDT PLAY 5 --id other --account {frank.main}")
-    venue.run(f"withdraw {frank.main} USDT 1005 --source 6 --number 3 --cluster B")
-    venue.run(f"custody reverse USDT PLAY 5 --id other --account {frank.main}")
-    wait_until(lambda: frank.everywhere("status") == {"DISABLED"})
-    venue.run(f"account enable {erin.sub}")
     assert erin.everywhere("status") == {"ACTIVE"}
 
 

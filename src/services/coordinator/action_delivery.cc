@@ -123,6 +123,13 @@ void ExecuteQueued(OperatorCalls& calls, const ActionQueue::Due& due, const OnDe
       CheckExistingAsset(calls, action, outcome, done);
     } else if (outcome.state == DeliveryState::kNoAccount && action.IsFreeze()) {
       OpenAndFreeze(calls, due, done);
+    } else if (outcome.state != DeliveryState::kDone && outcome.state != DeliveryState::kPending &&
+               action.IsRestriction()) {
+      // A cluster under older rules knows no restrictions, and must not let the debtor go on.
+      ActionQueue::Due freeze = due;
+      freeze.action->parameters["status"] = "DISABLED";
+      freeze.action->nonce += "-frozen";
+      ExecuteQueued(calls, freeze, done);
     } else {
       done(outcome);
     }

@@ -42,16 +42,15 @@ bool IsUnsafeToRepeat(const QueuedAction& action) {
          action.endpoint->id == AdminEndpointId::kClosePositions;
 }
 
-QueuedAction StatusAction(std::uint64_t account, bool is_frozen, std::int64_t time_ms) {
+QueuedAction StatusAction(std::uint64_t account, const char* status, std::int64_t time_ms) {
   return {.time_ms = time_ms,
           .endpoint = FindAdminEndpoint(HttpMethod::kPut, "/admin/v1/account/status").endpoint,
-          .parameters = {{"accountId", std::to_string(account)},
-                         {"status", is_frozen ? "DISABLED" : "ACTIVE"}},
+          .parameters = {{"accountId", std::to_string(account)}, {"status", status}},
           .nonce = NewNonce()};
 }
 
 QueuedAction FreezeOf(std::uint64_t account, std::int64_t time_ms) {
-  return StatusAction(account, /*is_frozen=*/true, time_ms);
+  return StatusAction(account, "DISABLED", time_ms);
 }
 
 // An operator unfreezes a customer's accounts one by one, which must not be undone halfway. So only
@@ -64,6 +63,22 @@ Status QueueFreezes(ActionQueue& queue, const FrozenCustomer& customer, std::uin
     LOCKSTEP_RETURN_IF_ERROR(queue.RecoverFreeze(FreezeOf(other, now_ms), is_new ? mark : 0));
   }
   return queue.RecoverFreeze(freeze, mark);
+}
+
+// The list may be older than a restriction that another Coordinator has queued. It is not if the
+// cluster had executed that restriction before the list was read.
+Status QueueRestrictions(ActionQueue& queue, std::set<std::uint64_t> accounts, std::uint64_t mark,
+                         std::int64_t now_ms) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto restricted, queue.Restricted(mark));
+  for (const std::uint64_t account : restricted) {
+    if (accounts.erase(account) == 0) {
+      LOCKSTEP_RETURN_IF_ERROR(queue.Release(StatusAction(account, "UNRESTRICTED", now_ms), mark));
+    }
+  }
+  for (const std::uint64_t account : accounts) {
+    LOCKSTEP_RETURN_IF_ERROR(queue.Restrict(StatusAction(account, "RESTRICTED", now_ms)));
+  }
+  return Status::Ok();
 }
 
 }  // namespace
@@ -265,6 +280,18 @@ void ActionDriver::SpreadFreezes(std::vector<FrozenCustomer> customers, std::uin
       });
 }
 
+void ActionDriver::SpreadRestrictions(std::set<std::uint64_t> accounts, std::uint64_t mark,
+                                      const std::function<void(bool)>& done) {
+  WithQueue<bool>(
+      [this, accounts = std::move(accounts), mark, now_ms = clock_.WallNs() / kNsPerMs] {
+        return QueueRestrictions(queue_, accounts, mark, now_ms).ok();
+      },
+      [this, done](const Result<bool>& is_stored) {
+        Poll();
+        done(is_stored.value_or(false));
+      });
+}
+
 void ActionDriver::SpreadDecisions(
     const std::string& cluster, std::uint64_t mark, std::vector<AccountDecision> decisions,
     const std::function<void(const std::vector<AccountDecision>&)>& done) {
@@ -273,7 +300,8 @@ void ActionDriver::SpreadDecisions(
       [this, cluster, mark, decisions = std::move(decisions), now_ms = clock_.WallNs() / kNsPerMs] {
         Decisions settled;
         for (const AccountDecision& decision : decisions) {
-          QueuedAction action = StatusAction(decision.account, decision.is_frozen, now_ms);
+          QueuedAction action =
+              StatusAction(decision.account, decision.is_frozen ? "DISABLED" : "ACTIVE", now_ms);
           action.origin = {.cluster = cluster, .changed_ns = decision.changed_ns};
           const Result<bool> is_settled = queue_.AdoptStatus(action, mark);
           if (!is_settled) {

@@ -65,6 +65,10 @@ class ActionDriver {
   // decided since. Calls `done` with whether the store has taken them all.
   void SpreadFreezes(std::vector<FrozenCustomer> customers, std::uint64_t mark,
                      const std::function<void(bool)>& done);
+  // Makes the queue restrict exactly these accounts, which the custody cluster has shown at `mark`.
+  // Calls `done` with whether the store has taken all changes.
+  void SpreadRestrictions(std::set<std::uint64_t> accounts, std::uint64_t mark,
+                          const std::function<void(bool)>& done);
   // Queues those decisions of a cluster at `mark` that an operator has sent to its node. Calls `done`
   // with the decisions that need no further call.
   void SpreadDecisions(const std::string& cluster, std::uint64_t mark,

@@ -23,6 +23,7 @@ namespace {
 
 constexpr char kHeadRecord[] = "action-queue";
 constexpr char kActionRecords[] = "action/";
+constexpr std::string_view kDebtorRecords = "action-debtor/";
 // Longer than any recvWindow, so a signed request is a duplicate for as long as it is valid.
 constexpr std::int64_t kDuplicateWindowMs = 120'000;
 
@@ -52,7 +53,15 @@ std::string ActionRecordName(std::uint64_t number) {
   return std::string(kActionRecords).append(kDigits - digits.size(), '0').append(digits);
 }
 
+// A restriction leaves an operator's decision as it is, so it has a record of its own.
+bool IsAboutDebt(const QueuedAction& action) {
+  return action.IsRestriction() || action.AccountStatus() == "UNRESTRICTED";
+}
+
 std::string StatusRecordName(const QueuedAction& action) {
+  if (IsAboutDebt(action)) {
+    return std::string(kDebtorRecords) + action.parameters.at("accountId");
+  }
   return action.endpoint->id == AdminEndpointId::kSymbolStatus
              ? "action-status/markets"
              : "action-status/" + action.parameters.at("accountId");
@@ -81,17 +90,20 @@ Result<QueuedAction> ReadAction(RecordStore& store, std::uint64_t number) {
   return record ? ParseQueuedAction(RecordText(*record)) : std::unexpected(record.error());
 }
 
+std::uint64_t NumberIn(std::string_view text) {
+  std::uint64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
 // The last action that set the status of the same account as `action`.
 Result<std::optional<QueuedAction>> ReadLatestStatus(RecordStore& store,
                                                      const QueuedAction& action) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store, StatusRecordName(action)));
-  const std::string_view text = RecordText(record);
-  if (text.empty()) {
+  if (RecordText(record).empty()) {
     return std::nullopt;
   }
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return ReadAction(store, number);
+  return ReadAction(store, NumberIn(RecordText(record)));
 }
 
 Result<QueueHead> ReadHead(RecordStore& store) {
@@ -186,7 +198,7 @@ Result<bool> Awaits(RecordStore& store, const QueuePlace& place, const QueuedAct
     // A definition that was only refused would conflict with the other clusters' assets.
     return action.HasOutcome(DeliveryState::kDone) || !action.HasOutcome(DeliveryState::kRefused);
   }
-  if (!action.IsFreeze() && !IsLostHalt(place, action)) {
+  if (!action.IsFreeze() && !action.IsRestriction() && !IsLostHalt(place, action)) {
     return false;
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store, StatusRecordName(action)));
@@ -246,7 +258,7 @@ Status AddAction(RecordStore& store, QueueHead& head, RecordWrites& writes, Queu
   action.is_ordered = true;
   action.number = ++head.last;
   writes.push_back(TextWrite(ActionRecordName(action.number), ToJson(action), 0));
-  if (action.endpoint->id == AdminEndpointId::kAccountStatus ||
+  if ((action.endpoint->id == AdminEndpointId::kAccountStatus && !IsAboutDebt(action)) ||
       action.endpoint->id == AdminEndpointId::kSymbolStatus) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store, StatusRecordName(action)));
     writes.push_back(
@@ -413,6 +425,50 @@ Result<bool> ActionQueue::AdoptStatus(QueuedAction action, std::uint64_t mark) {
     return AddAction(store_, head, writes, action);
   });
   return status.ok() ? Result<bool>(is_settled) : std::unexpected(status);
+}
+
+Status ActionQueue::Restrict(QueuedAction restriction) {
+  return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto record,
+                              ReadOrEmpty(store_, StatusRecordName(restriction)));
+    if (record.version == 0) {
+      LOCKSTEP_RETURN_IF_ERROR(AddAction(store_, head, writes, restriction));
+      writes.push_back(
+          TextWrite(StatusRecordName(restriction), std::to_string(restriction.number), 0));
+    }
+    return Status::Ok();
+  });
+}
+
+Result<std::vector<std::uint64_t>> ActionQueue::Restricted(std::uint64_t mark) {
+  std::vector<std::uint64_t> accounts;
+  for (std::string after;;) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page,
+                              store_.List(std::string(kDebtorRecords), after, kPage));
+    for (const StoredRecord& record : page) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto action,
+                                ReadAction(store_, NumberIn(RecordText(record))));
+      if (action.Mark() <= mark) {
+        accounts.push_back(NumberIn(action.parameters.at("accountId")));
+      }
+    }
+    if (page.size() < kPage) {
+      return accounts;
+    }
+    after = page.back().name;
+  }
+}
+
+Status ActionQueue::Release(QueuedAction release, std::uint64_t mark) {
+  return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store_, StatusRecordName(release)));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto restriction, ReadLatestStatus(store_, release));
+    if (!restriction || restriction->Mark() > mark) {
+      return Status::Ok();
+    }
+    writes.push_back({.name = StatusRecordName(release), .expected_version = record.version});
+    return AddAction(store_, head, writes, release);
+  });
 }
 
 Result<QueuedAction> ActionQueue::Find(std::uint64_t number) {

@@ -6,9 +6,10 @@
 //   action/<number>          an action and its outcomes; never deleted
 //   action-status/<account>  the number of the last action that set the account's status
 //   action-status/markets    the same for the status of all markets
+//   action-debtor/<account>  the number of the action that restricts the account until a debt is paid
 //
 // A cluster that joins starts at the first action. Of those before its time, it receives only the
-// assets, their renamings and the freezes that are still in force. A cluster that leaves the map
+// assets, their renamings, and the freezes and restrictions that are still in force. A cluster that leaves the map
 // loses its place.
 // A cluster that has lost entries starts again in the same way, and also gets a lost halt in force.
 // Errors: those of the store. After an error, a change may or may not have been stored.
@@ -77,6 +78,12 @@ class ActionQueue {
   // Appends a status that its origin showed at `mark`, unless the queue has it or a later decision.
   // An account is enabled only if the queue has frozen it. Returns false if it is too early to tell.
   [[nodiscard]] Result<bool> AdoptStatus(QueuedAction action, std::uint64_t mark);
+  // Appends the restriction, unless the queue has one in force for the account.
+  [[nodiscard]] Status Restrict(QueuedAction restriction);
+  // The accounts whose restriction is in force, and which a cluster at `mark` has executed.
+  [[nodiscard]] Result<std::vector<std::uint64_t>> Restricted(std::uint64_t mark);
+  // Appends the action that ends the account's restriction, if that is still in force at `mark`.
+  [[nodiscard]] Status Release(QueuedAction release, std::uint64_t mark);
 
   // The results of Find and List have a pending outcome for each cluster that awaits the action.
   [[nodiscard]] Result<QueuedAction> Find(std::uint64_t number);

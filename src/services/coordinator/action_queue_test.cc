@@ -68,6 +68,33 @@ class ActionQueueTest : public testing::Test {
   int requests_ = 0;
 };
 
+TEST_F(ActionQueueTest, ARestrictionIsQueuedOnceAndEndsOnlyAfterItWasExecuted) {
+  const auto action = [](const std::string& status) {
+    return QueuedAction{.endpoint = &*std::ranges::find(
+                            AdminEndpoints(), AdminEndpointId::kAccountStatus, &AdminEndpoint::id),
+                        .parameters = {{"accountId", "7"}, {"status", status}}};
+  };
+  Add(AdminEndpointId::kAccountStatus);
+  EXPECT_EQ(Drain("A"), (Numbers{1}));
+  const std::uint64_t early_mark = DueAt("A").expected.mark;
+  ASSERT_TRUE(queue_.Restrict(action("RESTRICTED")).ok() &&
+              queue_.Restrict(action("RESTRICTED")).ok());
+  EXPECT_EQ(queue_.Restricted(early_mark).value(), Numbers());
+  ASSERT_TRUE(queue_.Release(action("UNRESTRICTED"), early_mark).ok());
+  EXPECT_EQ(Drain("A"), (Numbers{2}));
+  members_ = {.epoch = 2, .clusters = {"A", "B", "C"}};
+  EXPECT_EQ(Drain("C"), (Numbers{1, 2}));
+
+  const std::uint64_t mark = DueAt("A").expected.mark;
+  EXPECT_EQ(queue_.Restricted(mark).value(), (Numbers{7}));
+  ASSERT_TRUE(queue_.Release(action("UNRESTRICTED"), mark).ok() &&
+              queue_.Release(action("UNRESTRICTED"), mark).ok());
+  EXPECT_EQ(Drain("A"), (Numbers{3}));
+  // The operator's freeze is still in force.
+  members_ = {.epoch = 3, .clusters = {"A", "B", "C", "D"}};
+  EXPECT_EQ(Drain("D"), (Numbers{1}));
+}
+
 TEST_F(ActionQueueTest, EachClusterAdvancesOnItsOwnAndTheFirstOutcomeCounts) {
   Add(AdminEndpointId::kAccountStatus);
   Add(AdminEndpointId::kCancelOrders);

@@ -21,8 +21,9 @@ std::string_view StateName(DeliveryState state) {
 
 }  // namespace
 
-bool QueuedAction::IsFreeze() const {
-  return endpoint->id == AdminEndpointId::kAccountStatus && parameters.at("status") == "DISABLED";
+std::string_view QueuedAction::AccountStatus() const {
+  return endpoint->id == AdminEndpointId::kAccountStatus ? std::string_view(parameters.at("status"))
+                                                         : "";
 }
 
 bool QueuedAction::HasOutcome(DeliveryState state) const {

@@ -53,7 +53,10 @@ struct QueuedAction {
   [[nodiscard]] std::uint64_t Mark() const {
     return is_ordered ? static_cast<std::uint64_t>(time_ms) : 0;
   }
-  [[nodiscard]] bool IsFreeze() const;
+  // The status that the action gives an account; empty for other actions.
+  [[nodiscard]] std::string_view AccountStatus() const;
+  [[nodiscard]] bool IsFreeze() const { return AccountStatus() == "DISABLED"; }
+  [[nodiscard]] bool IsRestriction() const { return AccountStatus() == "RESTRICTED"; }
   [[nodiscard]] bool HasOutcome(DeliveryState state) const;
 };
 
