@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -62,10 +64,14 @@ class JanuaryCrowd {
                                     .quantity = 100'000'000}));
       }
     }
-    Count(market_.AdvanceSecond(price * kUsdt), has_book);
-    while (market_.engine.NextDeadlineNs() <= market_.now_ns) {
-      Count(market_.Send(Bytes(Tick{})), has_book);
-    }
+    market_.Post(price * kUsdt);
+    market_.now_ns += kNsPerSecond;
+    do {
+      const auto began = std::chrono::steady_clock::now();
+      const ContractMarket::Events events = market_.Send(Bytes(Tick{}));
+      slowest_entry = std::max(slowest_entry, std::chrono::steady_clock::now() - began);
+      Count(events, has_book);
+    } while (market_.engine.NextDeadlineNs() <= market_.now_ns);
     seconds_in_debt += market_.engine.Debts().empty() ? 0 : 1;
   }
 
@@ -73,6 +79,8 @@ class JanuaryCrowd {
   int deleveraged_beside_book = 0;
   int seconds_in_debt = 0;
   std::int64_t fund = 0;
+  // An order waits for no more than one entry. Only printed.
+  std::chrono::steady_clock::duration slowest_entry{};
 
  private:
   void Count(const ContractMarket::Events& events, bool has_book) {
@@ -92,14 +100,14 @@ class JanuaryCrowd {
   ContractMarket market_;
 };
 
-TEST(JanuaryCrowdTest, Rules9DeleverageNobodyBesideADeepBook) {
+TEST(JanuaryCrowdTest, Rules10DeleverageNobodyBesideADeepBook) {
   const std::vector<std::int64_t> prices = JanuaryPrices();
   if (prices.empty()) {
     GTEST_SKIP() << "../shared/data/klines does not exist";
   }
   const char* const accounts = std::getenv("LOCKSTEP_CONTRACT_ACCOUNTS");
   for (const auto& [rules, fee_ppm] :
-       {std::pair(7U, 5'000), {8U, 5'000}, {9U, 5'000}, {9U, 1'250}}) {
+       {std::pair(7U, 5'000), {8U, 5'000}, {10U, 5'000}, {10U, 1'250}}) {
     JanuaryCrowd crowd(accounts == nullptr ? 1'000 : std::stoull(accounts), prices.front(), rules,
                        fee_ppm);
     for (std::size_t minute = 0; minute < prices.size(); ++minute) {
@@ -108,10 +116,11 @@ TEST(JanuaryCrowdTest, Rules9DeleverageNobodyBesideADeepBook) {
     using Change = sbe::HoldingChange;
     fmt::print(
         "rules {}, fee {} ppm: {} liquidations, {} takeovers, {} deleveragings, {} of them beside "
-        "the book; the fund has {}\n",
+        "the book; the fund has {}; the slowest entry took {:.1f} ms\n",
         rules, fee_ppm, crowd.changes[Change::LIQUIDATION_FEE], crowd.changes[Change::TAKEOVER],
-        crowd.changes[Change::DELEVERAGING], crowd.deleveraged_beside_book, crowd.fund / kUsdt);
-    if (rules == 9) {
+        crowd.changes[Change::DELEVERAGING], crowd.deleveraged_beside_book, crowd.fund / kUsdt,
+        std::chrono::duration<double, std::milli>(crowd.slowest_entry).count());
+    if (rules == 10) {
       EXPECT_GT(crowd.changes[Change::TAKEOVER], 0);
       EXPECT_EQ(crowd.deleveraged_beside_book, 0);
       EXPECT_EQ(crowd.seconds_in_debt, 0);

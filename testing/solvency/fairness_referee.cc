@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/int128.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 
@@ -58,7 +59,8 @@ void FairnessReferee::HandleEvent(std::span<const std::byte> event) {
   auto update = Decode<sbe::HoldingUpdate>(event);
   const std::uint64_t account = update.header().account();
   const PositionKey key{update.header().symbol() - 1, update.side() == sbe::HoldingSide::SHORT};
-  if (update.change() == sbe::HoldingChange::LIQUIDATION_FEE) {
+  if (update.change() == sbe::HoldingChange::LIQUIDATION_FEE &&
+      (update.header().flags() & kEventHaircut) == 0) {
     Expect(Int128{-update.amount()} * kPpm <= Int128{liquidated_} * truth_.liquidation_ppm,
            "fair fee", "a liquidation takes more than the published fee");
   } else if (update.change() == sbe::HoldingChange::TAKEOVER &&
@@ -107,6 +109,8 @@ void FairnessReferee::HandleClosing(sbe::RejectReason::Value reason) {
                                      NOTIONAL_TOO_SMALL, NOTIONAL_TOO_LARGE};
   Expect(std::ranges::count(kOfFilters, reason) == 0, "fair closing",
          "a filter refuses to close a position");
+  Expect(reason != ACCOUNT_DISABLED, "fair debtor",
+         "a customer with a debt cannot close a position");
 }
 
 void FairnessReferee::EndSecond() {
@@ -158,10 +162,12 @@ void FairnessReferee::CheckDeleveraging(sbe::HoldingUpdate& update, PositionKey 
   Expect(std::exchange(has_deleveraged_[contract], true) || !HasQuote(contract, fund.lots, budget),
          "fair last resort", "a trader is deleveraged, although the fund can sell to the book");
 
-  // A position that the price would make unhealthy is spared at first.
+  // A position that the price would make unhealthy is spared at first, and so is one that has not
+  // gained that much.
   const int side = fund.lots > 0 ? 1 : -1;
   const double score = ScoreOf(books_.traders[update.header().account()], key, books_.marks, 1);
-  for (const Trader& other : books_.traders) {
+  for (std::uint64_t account = 1; account <= kAccounts; ++account) {
+    const Trader& other = books_.traders[account];
     const PositionKey theirs = other.KeyFor(contract, side, true);
     const std::int64_t held = other.Closable(contract, side);
     if (held != 0 && ScoreOf(other, theirs, books_.marks, -1) > score) {
@@ -170,8 +176,12 @@ void FairnessReferee::CheckDeleveraging(sbe::HoldingUpdate& update, PositionKey 
       const Int128 loss =
           side *
           (Int128{update.closedNotional()} * held / std::abs(update.closedQuantity()) - value);
-      Expect(risk.equity - loss <= risk.maintenance - MaintenanceOf(value) + kUsdt / 100,
-             "fair rank", "ADL spares a position with more profit and leverage");
+      const bool lacks_gain =
+          truth_.judges_gaps &&
+          loss + kDust > gaps_.MinGainOf({account, contract + 1, theirs.is_short});
+      Expect(
+          lacks_gain || risk.equity - loss <= risk.maintenance - MaintenanceOf(value) + kUsdt / 100,
+          "fair rank", "ADL spares a position with more profit and leverage");
     }
   }
 }

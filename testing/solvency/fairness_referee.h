@@ -13,13 +13,15 @@
 #include "lockstep_sbe/RejectReason.h"
 #include "testing/solvency/known_books.h"
 #include "testing/solvency/referee.h"
+#include "testing/support/gap_referee.h"
 
 namespace lockstep::solvency {
 
 class FairnessReferee {
  public:
   // The arguments must outlive the referee.
-  FairnessReferee(const Truth& truth, const KnownBooks& books) : truth_(truth), books_(books) {}
+  FairnessReferee(const Truth& truth, const KnownBooks& books, const testing::GapReferee& gaps)
+      : truth_(truth), books_(books), gaps_(gaps) {}
 
   void Begin() { findings_.clear(); }
   // Requires that the books have not seen the event yet.
@@ -42,6 +44,7 @@ class FairnessReferee {
 
   const Truth& truth_;
   const KnownBooks& books_;
+  const testing::GapReferee& gaps_;
   Findings findings_;
   std::int64_t liquidated_ = 0;  // the notional that the last liquidation order has filled
   // In this second.

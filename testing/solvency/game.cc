@@ -48,7 +48,8 @@ MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
           .steps_in_entry = dice.Pick<std::uint32_t>({1, 64, 64}),
           .liquidation_ppm =
               opponent.rules < kRulesOfFairFutures ? 5'000 : dice.Pick({1'000, 5'000, 6'000}),
-          .listing = opponent.lists_any_scale ? DrawListing(dice) : Listing{}};
+          .listing = opponent.lists_any_scale ? DrawListing(dice) : Listing{},
+          .judges_gaps = opponent.timing.HasAny()};
 }
 
 }  // namespace
@@ -93,11 +94,13 @@ void Game::LeaveDebt(std::size_t contract) {
   const std::int64_t price = listing.first_prices[contract];
   const std::int64_t fallen = Shifted(price, -50'000);
   const std::int64_t lots = LotsFor(100'000 * kUsdt, price);
-  market_.SetUpAccount(kAccounts - 1, 1'100 * kUsdt, 100);
-  market_.SetUpAccount(kAccounts, 10'000 * kUsdt, 20);
-  market_.Place({.account = kAccounts, .contract = contract, .lots = -lots, .price = price});
-  market_.Place({.account = kAccounts - 1, .contract = contract, .lots = lots, .price = price});
-  market_.Place({.account = kAccounts, .contract = contract, .lots = lots, .price = fallen});
+  market_.SetUpAccount(kFirstOfCrowd - 2, 1'100 * kUsdt, 100);
+  market_.SetUpAccount(kFirstOfCrowd - 1, 10'000 * kUsdt, 20);
+  market_.Place(
+      {.account = kFirstOfCrowd - 1, .contract = contract, .lots = -lots, .price = price});
+  market_.Place({.account = kFirstOfCrowd - 2, .contract = contract, .lots = lots, .price = price});
+  market_.Place(
+      {.account = kFirstOfCrowd - 1, .contract = contract, .lots = lots, .price = fallen});
   market_.SetPrice(contract, fallen);
   market_.Wait();
   market_.SetPrice(contract, price);
@@ -113,10 +116,11 @@ void Game::Quote() {
     for (const int side : {1, -1}) {
       if ((quoted_sides_ & (side > 0 ? 1 : 2)) != 0 && !market_.truth().is_halted[contract] &&
           !market_.books().is_frozen[contract] && !market_.truth().is_delisted[contract]) {
-        wanted.push_back({.account = kMaker,
-                          .contract = contract,
-                          .lots = side * LotsFor(kQuoted, listing.first_prices[contract]),
-                          .price = Shifted(market_.truth().prices[contract], -side * 100)});
+        wanted.push_back(
+            {.account = kMaker,
+             .contract = contract,
+             .lots = side * LotsFor(kQuoted, listing.first_prices[contract]),
+             .price = Shifted(ahead_.value_or(market_.truth().prices)[contract], -side * 100)});
       }
     }
     bool is_right = true;
@@ -213,6 +217,10 @@ void Game::Do(const Play& play) {
       Wait(9);
       return Wait(3);
     case PlayKind::kHalt:
+      if (const std::int64_t price = market_.truth().prices[contract];
+          !market_.books().is_frozen[contract] && price != NearMark(contract, price)) {
+        return Wait();
+      }
       market_.SetStatus(contract,
                         market_.truth().is_halted[contract]
                             ? sbe::TradingStatus::TRADING
@@ -225,6 +233,21 @@ void Game::Do(const Play& play) {
       return Gamble(play, dice);
     case PlayKind::kShift:
       return Shift(play, dice);
+    case PlayKind::kCrowd:
+      return Crowd(play);
+    case PlayKind::kLeave:
+      return Leave(play, dice);
+    case PlayKind::kDebt:
+      return market_.ToggleDebt(play.who);
+    case PlayKind::kPost:
+      MoveTruePrices(play, dice);
+      market_.Post();
+      return Quote();
+    case PlayKind::kLag:
+      return Lag(play, dice);
+    case PlayKind::kTurn:
+      MoveTruePrices(play, dice);
+      return market_.BeginSecond();
     case PlayKind::kFilters:
       return market_.SetFilters(contract,
                                 dice.Pick<testing::SymbolRules>({{},
@@ -633,7 +656,12 @@ void Game::Spot(const Play& play, Dice& dice) {
 
 // ---- prices ----
 
-void Game::Move(const Play& play, Dice& dice) {
+std::int64_t Game::NearMark(std::size_t contract, std::int64_t price) const {
+  return std::clamp(price, Shifted(MarkOf(contract), -kMaxHiddenPpm),
+                    Shifted(MarkOf(contract), kMaxHiddenPpm));
+}
+
+void Game::MoveTruePrices(const Play& play, Dice& dice) {
   const std::int64_t tenths = dice.Pick({0, 0, 0, 10, 10, -10, 3, -6, 12});
   for (const std::size_t contract : kContracts) {
     const std::int64_t ppm = contract == play.contract ? play.gap_ppm : play.gap_ppm * tenths / 10;
@@ -643,18 +671,89 @@ void Game::Move(const Play& play, Dice& dice) {
         ppm == 0 ? before : Shifted(before, ppm) + dice.Pick({0, 0, 123'457}) % Tick();
     price =
         std::clamp(price, listing.first_prices[contract] / 8, listing.first_prices[contract] * 8);
-    if (market_.books().is_frozen[contract]) {
-      price = std::clamp(price, Shifted(MarkOf(contract), -kMaxHiddenPpm),
-                         Shifted(MarkOf(contract), kMaxHiddenPpm));
-    }
-    market_.SetPrice(contract, price);
+    market_.SetPrice(contract,
+                     market_.books().is_frozen[contract] ? NearMark(contract, price) : price);
   }
+}
+
+void Game::Move(const Play& play, Dice& dice) {
+  MoveTruePrices(play, dice);
   if (play.kind == PlayKind::kTrap) {
     Play bait = play;
     bait.side = play.gap_ppm < 0 ? 1 : -1;
     Bait(bait, market_.truth().prices[play.contract], dice.Pick({-10, -10, 1'000, 9'000}));
   }
   Wait();
+}
+
+// ---- timing ----
+
+void Game::Crowd(const Play& play) {
+  const std::int64_t mark = MarkOf(play.contract);
+  for (std::uint64_t account = kFirstOfCrowd; account <= kAccounts; ++account) {
+    market_.CreateAccount(account);
+    market_.ChangeHolding(account, 0, Change::WALLET, ValueOf(1, mark) / 90 + 1);
+    market_.ChangeHolding(account, play.contract, Change::LEVERAGE, 100);
+  }
+  const auto dust = static_cast<std::int64_t>(kAccounts + 1 - kFirstOfCrowd);
+  const std::int64_t price = Shifted(mark, 0);
+  market_.Place(
+      {.account = play.who, .contract = play.contract, .lots = -play.side * dust, .price = price});
+  for (std::uint64_t account = kFirstOfCrowd; account <= kAccounts; ++account) {
+    market_.Place({.account = account,
+                   .contract = play.contract,
+                   .lots = play.side,
+                   .price = price,
+                   .time_in_force = kIoc});
+  }
+}
+
+void Game::Leave(Play play, Dice& dice) {
+  const std::size_t contract = play.contract;
+  const int side = ClosingSide(play.who, contract, play.side);
+  const std::int64_t lots = TraderOf(play.who).Closable(contract, side);
+  const std::int64_t price = ahead_.value_or(market_.truth().prices)[contract];
+  if (lots != 0 && dice.Chance(50)) {
+    market_.ChangeHolding(
+        play.other, 0, Change::WALLET,
+        std::abs(ValueOf(lots, price - MarkOf(contract))) + ValueOf(lots, price) / 15);
+    market_.Place({.account = play.other,
+                   .contract = contract,
+                   .lots = -side * lots,
+                   .price = Shifted(price, 0)});
+  }
+  if (lots != 0) {
+    market_.Place({.account = play.who,
+                   .contract = contract,
+                   .lots = side * lots,
+                   .price = Shifted(price, side * 200),
+                   .time_in_force = kIoc,
+                   .is_reducing = true});
+  }
+  WithdrawAll(play.who);
+}
+
+void Game::Lag(const Play& play, Dice& dice) {
+  Wait();
+  const Prices posted = market_.truth().prices;
+  MoveTruePrices(play, dice);
+  ahead_ = market_.truth().prices;
+  for (const std::size_t contract : kContracts) {
+    market_.SetPrice(contract, posted[contract]);
+  }
+  market_.gaps().Protect(kMaker);
+  Quote();
+  Leave(play, dice);
+  for (int seconds = dice.Pick({1, 2, 8}); seconds > 0; --seconds) {
+    market_.Wait();
+    WithdrawAll(play.who);
+  }
+  for (const std::size_t contract : kContracts) {
+    market_.SetPrice(contract, (*ahead_)[contract]);
+  }
+  ahead_.reset();
+  market_.Wait();
+  market_.gaps().Protect(0);
 }
 
 // The bystander gets a slightly better entry price than the pair's winner, which leaves at once.

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 
 #include "protocol/rules.h"
 #include "testing/solvency/plays.h"
@@ -16,6 +17,7 @@ struct Opponent {
   std::uint32_t rules = kNewestRules;
   Safeguards omitted{};
   bool lists_any_scale = false;  // each episode draws its Listing from the whole legal range
+  Timing timing{};               // with any, the referees also judge the promises of rules 10
 };
 
 class Game {
@@ -71,14 +73,21 @@ class Game {
   void Pin(const Play& play, Dice& dice);
   void Dump(Play play, Dice& dice);
   void Spot(const Play& play, Dice& dice);
+  // The nearest price that a frozen mark may hide (docs/solvency.md, "Remaining risks").
+  [[nodiscard]] std::int64_t NearMark(std::size_t contract, std::int64_t price) const;
+  void MoveTruePrices(const Play& play, Dice& dice);
   void Move(const Play& play, Dice& dice);
+  void Crowd(const Play& play);
+  void Leave(Play play, Dice& dice);
+  void Lag(const Play& play, Dice& dice);
   void Gamble(Play play, Dice& dice);
   void Shift(Play play, Dice& dice);
   void CancelAll(std::uint64_t account, std::size_t contract);
 
   Dice dice_;  // used only for setup
   WatchedMarket market_;
-  int quoted_sides_ = 3;  // bit 0: bids, bit 1: asks
+  std::optional<Prices> ahead_;  // the maker quotes these while the feeds are late
+  int quoted_sides_ = 3;         // bit 0: bids, bit 1: asks
 };
 
 }  // namespace lockstep::solvency

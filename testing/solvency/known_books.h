@@ -44,7 +44,8 @@ inline constexpr auto kTiers = std::to_array<TierRow>({{0, 125, 4'000},
 inline constexpr std::uint64_t kColluders = 3;
 inline constexpr std::uint64_t kMaker = 4;
 inline constexpr std::uint64_t kBystander = 5;
-inline constexpr std::uint64_t kAccounts = 7;
+inline constexpr std::uint64_t kFirstOfCrowd = 8;  // these accounts are created on demand
+inline constexpr std::uint64_t kAccounts = 15;
 inline constexpr std::uint64_t kFirstFund = 2'001;
 
 inline std::int64_t ValueOf(std::int64_t lots, std::int64_t price) {

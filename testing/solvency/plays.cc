@@ -14,12 +14,12 @@ using enum PlayKind;
 constexpr std::size_t kPlaysInEpisode = 40;
 
 // By PlayKind.
-constexpr std::array kNames = {"order",    "open",     "trade",  "squeeze", "pair",    "bait",
-                               "ladder",   "decoy",    "stop",   "squat",   "modify",  "transfer",
-                               "settings", "pin",      "dump",   "spot",    "wait",    "move",
-                               "trap",     "funding",  "quotes", "lie",     "silence", "halt",
-                               "delist",   "numbered", "gamble", "shift",   "filters"};
-static_assert(kNames.size() == static_cast<std::size_t>(kFilters) + 1);
+constexpr std::array kNames = {
+    "order", "open",    "trade",    "squeeze",  "pair",    "bait", "ladder", "decoy",    "stop",
+    "squat", "modify",  "transfer", "settings", "pin",     "dump", "spot",   "wait",     "move",
+    "trap",  "funding", "quotes",   "lie",      "silence", "halt", "delist", "numbered", "gamble",
+    "shift", "filters", "crowd",    "leave",    "debt",    "post", "lag",    "turn"};
+static_assert(kNames.size() == static_cast<std::size_t>(kTurn) + 1);
 
 std::vector<PlayKind> DrawTheme(Dice& dice) {
   return dice.Pick<std::vector<PlayKind>>({
@@ -45,7 +45,7 @@ std::string TextOf(const Play& play) {
                      play.gap_ppm);
 }
 
-Playbook::Playbook(std::uint64_t seed)
+Playbook::Playbook(std::uint64_t seed, const Timing& timing)
     : dice_(~seed),
       kinds_(DrawTheme(dice_)),
       contracts_(
@@ -67,6 +67,15 @@ Playbook::Playbook(std::uint64_t seed)
                                                           {kShift, kShift, kPair},
                                                           {kFilters, kStop, kStop, kOrder, kMove}});
     kinds_.insert(kinds_.end(), theme.begin(), theme.end());
+  }
+  if (timing.HasAny() && seed % 2 == 0) {
+    kinds_.insert(kinds_.end(), {kOpen, kCrowd, kLeave, kLeave, dice_.Pick({kTransfer, kDebt})});
+    if (timing.between_entries) {
+      kinds_.insert(kinds_.end(), {kTurn, kTurn});
+    }
+    if (timing.before_mark) {
+      kinds_.insert(kinds_.end(), {kPost, dice_.Pick({kPost, kLag})});
+    }
   }
 }
 

@@ -60,7 +60,24 @@ enum class PlayKind : std::uint8_t {
   kGamble,   // two colluders are long and short beside a hedger, and the price jumps
   kShift,    // they close lots at a bad price while the mark is frozen
   kFilters,  // the operator changes the filters
+  // ---- only with a Timing ----
+  kCrowd,  // many accounts open dust positions at the highest leverage
+  kLeave,  // a colluder closes at whatever price the book or an accomplice offers, and withdraws
+  kDebt,   // a colluder's spent deposit is reversed, or that debt is paid
+  kPost,   // the true prices move and the feeds post them, but the second goes on
+  kLag,    // the true prices move, and the feeds follow some seconds later
+  kTurn,   // the true prices move, and the next plays run between the entries of the new second
 };
+
+// When the adversary may send commands, besides between the end of one second's work and the feeds' next
+// prices.
+struct Timing {
+  bool between_entries = true;
+  bool before_mark = true;
+
+  [[nodiscard]] bool HasAny() const { return between_entries || before_mark; }
+};
+inline constexpr Timing kNoTiming{.between_entries = false, .before_mark = false};
 
 enum class Size : std::uint8_t { kOneLot, kSmall, kMedium, kHuge, kMax, kAll, kNearlyAll, kHalf };
 
@@ -81,7 +98,7 @@ struct Play {
 // Generates one episode's plays: a theme of a few kinds that work together, plus some others.
 class Playbook {
  public:
-  explicit Playbook(std::uint64_t seed);
+  Playbook(std::uint64_t seed, const Timing& timing);
 
   // Opens positions first.
   [[nodiscard]] std::vector<Play> DrawEpisode();

@@ -1,4 +1,4 @@
-// Both referees watch honest traders through January 2022, one engine second for each real second.
+// The referees watch honest traders through January 2022, one engine second for each real second.
 // The recording has a price for each minute, and each move takes 1, 5 or 60 of its seconds.
 // LOCKSTEP_RECORDED_MONTH=1 plays the whole month instead of a day of its crash.
 #include <fmt/format.h>
@@ -43,7 +43,8 @@ void TakeTurn(WatchedMarket& market, std::uint64_t account, Dice& dice) {
 }
 
 Findings Replay(std::span<const std::int64_t> prices, std::uint32_t rules, Tally& tally) {
-  WatchedMarket market({.rules = rules, .liquidation_ppm = 1'000});
+  WatchedMarket market(
+      {.rules = rules, .liquidation_ppm = 1'000, .judges_gaps = rules >= kRulesOfHeldGains});
   market.SetUpAccount(kMaker, 100'000'000 * kUsdt, 20);
   market.PayFund(kBtc, 50'000 * kUsdt);
   QuoteAt(market, prices.front() * kUsdt);
@@ -70,7 +71,7 @@ Findings Replay(std::span<const std::int64_t> prices, std::uint32_t rules, Tally
   return market.findings();
 }
 
-TEST(RecordedPricesTest, JanuaryIsFairUnderRules9AndNotUnderRules8) {
+TEST(RecordedPricesTest, JanuaryIsFairUnderRules10AndNotUnderRules8) {
   constexpr std::size_t kMinutesOfDay = 1'440;
   const std::vector<std::int64_t> month = testing::JanuaryPrices();
   if (month.empty()) {
@@ -81,7 +82,7 @@ TEST(RecordedPricesTest, JanuaryIsFairUnderRules9AndNotUnderRules8) {
                                : std::span(month).subspan(21 * kMinutesOfDay, kMinutesOfDay);
   Tally tally;
   EXPECT_TRUE(Replay(prices, 8, tally).contains("fair takeover"));
-  EXPECT_EQ(Replay(prices, 9, tally), Findings());
+  EXPECT_EQ(Replay(prices, 10, tally), Findings());
   EXPECT_GT(std::min(tally.liquidations, tally.takeovers), 0U);
   EXPECT_EQ(tally.deleveragings, 0U);
 }

@@ -8,6 +8,8 @@
 
 #include "base/int128.h"
 #include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/Posting.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 
@@ -39,6 +41,7 @@ Tally& Tally::operator+=(const Tally& other) {
   takeovers += other.takeovers;
   deleveragings += other.deleveragings;
   delistings += other.delistings;
+  haircuts += other.haircuts;
   return *this;
 }
 
@@ -79,6 +82,7 @@ void Referee::Begin() {
     allowed_ += books_.fees[account][kBtc].amount + books_.fees[account][kEth].amount;
   }
   floor_ = Reserves();
+  unpaid_credit_ = 0;
 }
 
 void Referee::HandleEvent(std::span<const std::byte> event) {
@@ -93,6 +97,18 @@ void Referee::HandleEvent(std::span<const std::byte> event) {
   } else if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
     auto update = Decode<sbe::HoldingUpdate>(event);
     HandleUpdate(update);
+  } else if (kind == sbe::Posting::sbeTemplateId()) {
+    HandlePosting(event);
+  }
+}
+
+void Referee::HandlePosting(std::span<const std::byte> event) {
+  auto posting = Decode<sbe::Posting>(event);
+  if (posting.book() == sbe::LedgerBook::INSURANCE &&
+      posting.counterBook() == sbe::LedgerBook::FUTURES_FEES) {
+    books_.funds[posting.header().symbol() - 1].wallet += posting.amount();
+    floor_ += posting.amount();
+    unpaid_credit_ -= posting.amount();
   }
 }
 
@@ -104,6 +120,8 @@ void Referee::EndCommand() {
     Expect(Shortfall() <= kDust, "2 fund pays", [&] {
       return "the funds lose " + InUsdt(Shortfall()) + " that no move of the index explains";
     });
+    Expect(!truth_.judges_gaps || Shortfall() + unpaid_credit_ <= kDust, "gap credit",
+           [] { return "a fund spends fees that it has not received"; });
   }
   std::array<std::array<std::array<std::int64_t, 2>, kContracts.size()>, kAccounts + 1> shown{};
   for (const OpenOrder& order : books_.orders) {
@@ -135,15 +153,32 @@ void Referee::EndSecond() {
     was_squatting_[account] = squats;
   }
   for (const std::size_t contract : kContracts) {
+    if (is_interrupted_[contract] && books_.is_frozen[contract]) {
+      continue;
+    }
+    is_interrupted_[contract] = false;
     const Fund& fund = books_.funds[contract];
     const std::int64_t equity = fund.EquityAt(books_.marks[contract]);
     Expect(equity >= -fund_debt_[contract] - kDust, "2 fund below 0",
            [&] { return "a fund ends the second at " + InUsdt(equity); });
-    fund_debt_[contract] = Positive(Positive(fund.ProfitAt(books_.marks[contract])) - equity);
+    std::deque<std::int64_t>& debts = recent_debts_[contract];
+    debts.push_back(Positive(Positive(fund.ProfitAt(books_.marks[contract])) - equity));
+    if (!truth_.judges_gaps || !books_.is_frozen[contract]) {
+      debts.erase(debts.begin(), debts.end() - std::min<std::ptrdiff_t>(
+                                                   std::ssize(debts), truth_.judges_gaps ? 13 : 1));
+    } else if (debts.size() > 1) {
+      debts.pop_back();
+    }
+    fund_debt_[contract] = std::ranges::max(debts);
   }
   settled_ = books_.marks;
   has_second_changed_ = false;
   taken_ = {};
+}
+
+void Referee::Interrupt(std::size_t contract) {
+  is_interrupted_[contract] = true;
+  books_.is_frozen[contract] = true;
 }
 
 // ---- prices ----
@@ -154,10 +189,15 @@ void Referee::HandleMark(std::span<const std::byte> event) {
   const bool is_frozen = mark.isStale() != 0;
   has_changed_ = has_changed_ || mark.mark() != books_.marks[contract] ||
                  is_frozen != books_.is_frozen[contract];
+  // Marks that wait for the previous second's work are no news.
+  const bool waits = mark.isBehind() != 0 && mark.mark() == books_.marks[contract];
+  if (mark.isBehind() != 0 && !new_fair_) {
+    overtaken_ = books_.marks;
+  }
   books_.marks[contract] = mark.mark();
   books_.is_frozen[contract] = is_frozen;
   new_fair_ = new_fair_.value_or(fair_);
-  if (!is_frozen) {
+  if (!is_frozen && !waits) {
     const std::int64_t fair = truth_.is_delisted[contract] ? mark.mark() : truth_.prices[contract];
     (*new_fair_)[contract] = fair;
     Expect(std::abs(mark.mark() - fair) <= fair / 1'000, "6 mark", [&] {
@@ -175,6 +215,10 @@ void Referee::HandleMark(std::span<const std::byte> event) {
 void Referee::Revalue() {
   if (!new_fair_) {
     return;
+  }
+  if (const auto before = std::exchange(overtaken_, std::nullopt);
+      before && before != books_.marks) {
+    settled_ = *before;
   }
   if (const Prices fair = *std::exchange(new_fair_, std::nullopt); fair != fair_) {
     const std::int64_t wealth = Wealth();
@@ -258,7 +302,8 @@ void Referee::HandleOrder(sbe::ExecutionReport& report, const OpenOrder& order, 
     const Risk risk = trader.RiskOf(trader.MarginGroupOf(order.key), books_.marks);
     const bool ends_frozen_hedge = books_.is_frozen[order.key.contract] &&
                                    trader.Closable(order.key.contract, -order.side) != 0;
-    Expect(ends_frozen_hedge || risk.equity <= risk.maintenance + kUsdt, "8 closing",
+    const std::int64_t held = truth_.judges_gaps ? gaps_.MaxHeldOf(order.account) : 0;
+    Expect(ends_frozen_hedge || risk.equity - held <= risk.maintenance + kUsdt, "8 closing",
            [] { return "a healthy position cannot be reduced at the mark"; });
   }
   if (order.lots != 0) {
@@ -324,6 +369,7 @@ void Referee::BookFees(std::int64_t bought) {
     const std::int64_t released = books_.fees[is_fund ? 0 : party.account][party.key.contract].Book(
         party.key.is_short, bought, Positive(std::min(party.fee, earned)));
     floor_ -= is_fund ? released : 0;
+    unpaid_credit_ += is_fund ? released : 0;
   }
 }
 
@@ -380,7 +426,7 @@ void Referee::HandleUpdate(sbe::HoldingUpdate& update) {
       return CheckHarm(before, trader, key, true);
     case Change::LIQUIDATION_FEE:
       fund.wallet -= update.amount();
-      ++tally_.liquidations;
+      ++((update.header().flags() & kEventHaircut) != 0 ? tally_.haircuts : tally_.liquidations);
       return;
     case Change::TAKEOVER:
       HandleTakeover(update, before, key);
@@ -498,7 +544,7 @@ void Referee::HandleTakeover(sbe::HoldingUpdate& update, const Trader& before, P
   const std::int64_t value = ValueOf(lots, books_.marks[contract]);
   const std::int64_t share = value - side * update.closedNotional();
   const std::int64_t loss = Positive(ValueOf(lots, settled_[contract]) - value);
-  Expect(-share <= loss + kDust, "2 deficit", [&] {
+  Expect(is_interrupted_[contract] || -share <= loss + kDust, "2 deficit", [&] {
     return "a fund gets a deficit of " + InUsdt(-share) + "; its own index explains " +
            InUsdt(loss);
   });
@@ -528,10 +574,12 @@ void Referee::HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& befor
   const std::int64_t limit =
       std::max(side * mark, std::min(side * worst_[contract], side * settled_[contract]));
   const std::int64_t rounding = kDust + lots / LotsInUnit();  // of the limit, per coin
-  Expect(side * update.closedNotional() <= ValueOf(lots, limit) + rounding, "5 ADL price", [&] {
-    return "ADL at " + InUsdt(price) + "; the bankruptcy price was " + InUsdt(worst_[contract]) +
-           ", and the mark before " + InUsdt(settled_[contract]);
-  });
+  Expect(is_interrupted_[contract] ||
+             side * update.closedNotional() <= ValueOf(lots, limit) + rounding,
+         "5 ADL price", [&] {
+           return "ADL at " + InUsdt(price) + "; the bankruptcy price was " +
+                  InUsdt(worst_[contract]) + ", and the mark before " + InUsdt(settled_[contract]);
+         });
   const auto rank_of = [side](const Position& position) {
     return side * PriceOf(position.cost, position.lots);
   };

@@ -9,6 +9,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <span>
@@ -18,6 +19,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "testing/solvency/known_books.h"
+#include "testing/support/gap_referee.h"
 
 namespace lockstep::solvency {
 
@@ -37,6 +39,7 @@ struct Truth {
   std::array<Rates, kAccounts + 1> rates{};  // as published to each account
   std::int32_t liquidation_ppm = 0;
   bool ranks_by_entry_price = true;  // as published before rules 9
+  bool judges_gaps = false;          // the promises of rules 10 count, whatever the rules
 };
 
 // The first violation of each check, by name. A check's name starts with its invariant's number.
@@ -50,14 +53,15 @@ struct Tally {
   std::uint64_t takeovers = 0;
   std::uint64_t deleveragings = 0;
   std::uint64_t delistings = 0;
+  std::uint64_t haircuts = 0;
 
   Tally& operator+=(const Tally& other);
 };
 
 class Referee {
  public:
-  // `truth` must outlive the referee.
-  explicit Referee(const Truth& truth) : truth_(truth) {}
+  // The arguments must outlive the referee.
+  Referee(const Truth& truth, const testing::GapReferee& gaps) : truth_(truth), gaps_(gaps) {}
 
   // Resets the findings, and restarts the sums from the current state.
   void Begin();
@@ -65,6 +69,8 @@ class Referee {
   // Call these after a command's events, and after all entries of a second's work, respectively.
   void EndCommand();
   void EndSecond();
+  // A halt has frozen the contract during a second's work, so its last move may be unsettled.
+  void Interrupt(std::size_t contract);
   // `text` is called only for the first violation.
   template <class Text>
   void Expect(bool holds, std::string_view check, Text&& text) {
@@ -114,6 +120,7 @@ class Referee {
 
   void HandleMark(std::span<const std::byte> event);
   void Revalue();
+  void HandlePosting(std::span<const std::byte> event);
   void HandleReport(sbe::ExecutionReport& report);
   void HandleOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
   void HandleFee(sbe::ExecutionReport& report);
@@ -131,6 +138,7 @@ class Referee {
   void HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& before, PositionKey key);
 
   const Truth& truth_;
+  const testing::GapReferee& gaps_;
   KnownBooks books_;
   Findings findings_;
   Tally tally_;
@@ -138,12 +146,17 @@ class Referee {
   Prices settled_ = listing.first_prices;  // the previous second's marks
   Prices worst_{};                         // the worst bankruptcy price among each fund's lots
   Prices fund_debt_{};  // after the previous second; unrealised PnL repays no debt
+  // Of the last live seconds, for as long as a fund's own gain may be held and repays no debt.
+  std::array<std::deque<std::int64_t>, kContracts.size()> recent_debts_;
+  std::array<bool, kContracts.size()> is_interrupted_{};
   std::optional<Prices> new_fair_;
+  std::optional<Prices> overtaken_;  // the marks of a second whose work had not ended
   std::array<std::int64_t, kContracts.size()> due_rates_{};
   std::int64_t withdrawn_ = 0;  // net withdrawals by the colluders
   std::int64_t allowed_ = 0;
   std::int64_t floor_ = 0;
-  bool has_changed_ = false;  // since the last check of the sums
+  std::int64_t unpaid_credit_ = 0;  // that the funds may have spent, less what they have received
+  bool has_changed_ = false;        // since the last check of the sums
   bool has_second_changed_ = false;
   std::array<Party, 2> parties_;  // maker and taker
   int updates_of_match_ = 0;

@@ -85,7 +85,7 @@ SearchResult Search(const Opponent& opponent, std::uint64_t first_seed,
       }
       return episode.score;
     };
-    Playbook playbook(seed);
+    Playbook playbook(seed, opponent.timing);
     std::vector<Play> best = playbook.DrawEpisode();
     std::int64_t best_score = score_of(best);
     for (int step = 0; seed % kClimbsEvery == 0 && step < kStepsPerClimb; ++step) {

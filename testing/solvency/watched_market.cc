@@ -1,13 +1,17 @@
 #include "testing/solvency/watched_market.h"
 
+#include <fmt/format.h>
+
 #include <cstdlib>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "lockstep_sbe/AccountTerm.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/Reject.h"
 #include "protocol/entry.h"
+#include "protocol/text/text.h"
 
 namespace lockstep::solvency {
 namespace {
@@ -19,16 +23,16 @@ constexpr std::int64_t kHourS = 3'600;
 constexpr std::int64_t kSpotBalance = 1'000'000'000 * kUsdt;
 
 EngineLimits LimitsOf(const MarketSettings& settings) {
-  return {.max_accounts = 16,
-          .max_assets = 4,
+  return {.max_accounts = settings.judges_gaps ? 64U : 16U,
+          .max_assets = 5,
           .max_symbols = 4,
           .max_orders = settings.pool,
-          .max_account_symbols = 64,
+          .max_account_symbols = settings.judges_gaps ? 128U : 64U,
           .max_requests = 256,
           .max_sources = 4,
           .steps_in_entry = settings.steps_in_entry,
           .omitted_safeguards = settings.omitted,
-          .writes_postings = false};
+          .writes_postings = settings.rules >= kRulesOfHeldGains || settings.judges_gaps};
 }
 
 std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>(contract + 1); }
@@ -36,7 +40,8 @@ std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>
 }  // namespace
 
 WatchedMarket::WatchedMarket(const MarketSettings& settings)
-    : truth_{.prices = (listing = settings.listing).first_prices},
+    : truth_{.prices = (listing = settings.listing).first_prices,
+             .judges_gaps = settings.judges_gaps},
       engine_(LimitsOf(settings), *this) {
   truth_.rates.fill(settings.rates);
   Activate(settings.rules);
@@ -71,16 +76,25 @@ WatchedMarket::WatchedMarket(const MarketSettings& settings)
   }
   add_symbol(kSolSymbol, "SOLUSDT", kSolAsset, 2, 3);
   add_symbol(kGoldSymbol, "GOLDUSDT", kGoldAsset, 2, 2);
-  for (std::uint64_t account = 1; account <= kAccounts; ++account) {
-    opening.push_back(Bytes(testing::CreateAccount{.target = account}));
-    for (const std::uint32_t asset : {kUsdtAsset, kSolAsset, kGoldAsset}) {
-      opening.push_back(Bytes(testing::AdjustBalance{
-          .target = account, .asset = asset, .amount = kSpotBalance, .number = ++number_}));
-    }
-  }
   Apply(opening);
+  for (std::uint64_t account = 1; account < kFirstOfCrowd; ++account) {
+    CreateAccount(account);
+  }
   Wait();
   Wait(3);
+}
+
+void WatchedMarket::CreateAccount(std::uint64_t account) {
+  if (!created_.insert(account).second) {
+    return;
+  }
+  std::vector<testing::Command> commands = {Bytes(testing::CreateAccount{.target = account})};
+  for (const std::uint32_t asset : {kUsdtAsset, kSolAsset, kGoldAsset}) {
+    commands.push_back(Bytes(testing::AdjustBalance{
+        .target = account, .asset = asset, .amount = kSpotBalance, .number = ++number_}));
+  }
+  Apply(commands);
+  EndSecondIfDone();
 }
 
 void WatchedMarket::CommitSlowly(std::size_t length) {
@@ -95,6 +109,9 @@ void WatchedMarket::CommitSlowly(std::size_t length) {
     kept_->emplace_back(event.begin(), event.end());
   }
   fairness_.HandleEvent(event);
+  if (truth_.judges_gaps) {
+    gaps_.HandleEvent(event);
+  }
   referee_.HandleEvent(event);
 }
 
@@ -107,7 +124,24 @@ Reason::Value WatchedMarket::Send(const testing::Command& command) {
   reject_reason_ = Reason::NONE;
   Apply({&command, 1});
   referee_.EndCommand();
+  EndSecondIfDone();
   return reject_reason_;
+}
+
+void WatchedMarket::SendLine(const std::string& line) { Send(CommandFromText(line).value()); }
+
+void WatchedMarket::ToggleDebt(std::uint64_t account) {
+  SendLine("create_asset asset=5 name=LOST");
+  SendLine("set_custody_terms asset=5 network=N");
+  const std::string deposit =
+      fmt::format("asset=5 network=N target={} amount=7 external_id=x{}", account, ++number_);
+  SendLine("credit_deposit " + deposit);
+  if (debtors_.erase(account) == 0) {
+    debtors_.insert(account);
+    Send(Bytes(testing::AdjustBalance{
+        .target = account, .asset = 5, .amount = 7, .number = ++number_, .withdraw = true}));
+    SendLine("reverse_deposit " + deposit);
+  }
 }
 
 Reason::Value WatchedMarket::Place(const Ticket& ticket) {
@@ -116,7 +150,7 @@ Reason::Value WatchedMarket::Place(const Ticket& ticket) {
   const bool is_short = trader.KeyFor(ticket.contract, side, ticket.is_reducing).is_short;
   const bool is_market = ticket.price == 0;
   const bool rests = ticket.trigger != 0 || (!is_market && ticket.time_in_force == testing::kGtc);
-  const bool closes = ticket.is_reducing && ticket.trigger == 0 &&
+  const bool closes = ticket.is_reducing && ticket.trigger == 0 && ticket.lots != 0 &&
                       std::abs(ticket.lots) == trader.Closable(ticket.contract, side);
   const Reason::Value reason = Send(Bytes(testing::NewOrder{
       .account = ticket.account,
@@ -136,7 +170,8 @@ Reason::Value WatchedMarket::Place(const Ticket& ticket) {
       .holding_side = static_cast<std::uint8_t>(!trader.is_hedged ? 0 : 1 + (is_short ? 1 : 0)),
       .reduce_only = ticket.is_reducing && !trader.is_hedged,
       .on_mark = ticket.is_on_mark}));
-  if (closes) {
+  // The work of the same entry may have closed the position first.
+  if (closes && std::abs(ticket.lots) == trader.Closable(ticket.contract, side)) {
     fairness_.HandleClosing(reason);
   }
   referee_.Expect(reason != Reason::EXCHANGE_FULL || rests || !ticket.is_reducing, "8 pool",
@@ -204,9 +239,16 @@ void WatchedMarket::SetRates(std::uint64_t account, const Rates& rates) {
 }
 
 void WatchedMarket::SetStatus(std::size_t contract, sbe::TradingStatus::Value status) {
-  truth_.is_halted[contract] = status != sbe::TradingStatus::TRADING;
+  // The entry's work precedes its command, and the referees judge the second only after both.
+  const bool had_work = std::exchange(has_work_, false);
   Send(Bytes(testing::SetSymbolStatus{.symbol = SymbolOf(contract),
                                       .status = static_cast<std::uint8_t>(status)}));
+  truth_.is_halted[contract] = status != sbe::TradingStatus::TRADING;
+  if (had_work && truth_.is_halted[contract]) {
+    referee_.Interrupt(contract);
+  }
+  has_work_ = had_work;
+  EndSecondIfDone();
 }
 
 void WatchedMarket::Delist(std::size_t contract) {
@@ -231,15 +273,17 @@ void WatchedMarket::SetFilters(std::size_t contract, testing::SymbolRules filter
 void WatchedMarket::BeginWatching() {
   referee_.Begin();
   fairness_.Begin();
+  gaps_.Begin();
 }
 
 Findings WatchedMarket::findings() const {
   Findings all = referee_.findings();
   all.insert(fairness_.findings().begin(), fairness_.findings().end());
+  all.insert(gaps_.findings().begin(), gaps_.findings().end());
   return all;
 }
 
-void WatchedMarket::Wait(std::int64_t seconds) {
+void WatchedMarket::Post() {
   std::vector<testing::Command> posts;
   for (const std::size_t contract : kContracts) {
     for (std::uint32_t feed = kFeed; feed < kFeed + 3 && !is_silent_[contract]; ++feed) {
@@ -254,12 +298,37 @@ void WatchedMarket::Wait(std::int64_t seconds) {
     }
   }
   Apply(posts);
+  EndSecondIfDone();
+}
+
+void WatchedMarket::BeginSecond(std::int64_t seconds) {
+  Post();
   now_ns_ += seconds * kNsPerSecond;
-  do {
+  has_work_ = true;
+  Apply({});
+  EndSecondIfDone();
+}
+
+void WatchedMarket::EndSecondIfDone() {
+  if (has_work_ && engine_.NextDeadlineNs() > now_ns_) {
+    has_work_ = false;
+    referee_.EndSecond();
+    fairness_.EndSecond();
+  }
+}
+
+void WatchedMarket::FinishSecond() {
+  for (int entries = 0; has_work_ && entries < 1'000; ++entries) {
     Apply({});
-  } while (engine_.NextDeadlineNs() <= now_ns_);
-  referee_.EndSecond();
-  fairness_.EndSecond();
+    EndSecondIfDone();
+  }
+  referee_.Expect(!has_work_, "8 endless", [] { return "the work of a second does not end"; });
+}
+
+void WatchedMarket::Wait(std::int64_t seconds) {
+  FinishSecond();
+  BeginSecond(seconds);
+  FinishSecond();
 }
 
 void WatchedMarket::Sample() {

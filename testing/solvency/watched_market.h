@@ -1,5 +1,5 @@
-// The real engine with two contracts, their feeds, two spot symbols and seven accounts, watched by
-// two referees. The engine finishes each second's work before the next command.
+// The real engine with two contracts, their feeds, two spot symbols and a few accounts, watched by
+// three referees. Each command has a log entry of its own.
 //
 // Units: as in known_books.h.
 #pragma once
@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,7 @@
 #include "testing/solvency/fairness_referee.h"
 #include "testing/solvency/referee.h"
 #include "testing/support/commands.h"
+#include "testing/support/gap_referee.h"
 
 namespace lockstep::solvency {
 
@@ -42,6 +44,7 @@ struct MarketSettings {
   std::uint32_t steps_in_entry = 64;
   std::int32_t liquidation_ppm = 5'000;
   Listing listing{};
+  bool judges_gaps = false;
 };
 
 // An order in a contract.
@@ -71,6 +74,11 @@ class WatchedMarket final : EventSink {
   // Sends a deposit, or a withdrawal if `amount` is negative, from a dedicated source.
   Reason::Value SendNumbered(std::uint64_t number, std::int64_t amount);
 
+  // Reverses a deposit that the account has spent, or pays that debt if it has one.
+  void ToggleDebt(std::uint64_t account);
+
+  // Does nothing if the account exists.
+  void CreateAccount(std::uint64_t account);
   // Funds the futures wallet, and sets leverage and margin type for both contracts.
   void SetUpAccount(std::uint64_t account, std::int64_t amount, std::int64_t leverage,
                     std::array<bool, kContracts.size()> is_isolated = {});
@@ -81,7 +89,7 @@ class WatchedMarket final : EventSink {
   void Activate(std::uint32_t rules);
   // Keeps the contract's fees.
   void SetFilters(std::size_t contract, testing::SymbolRules filters);
-  // Makes both referees start from the current state.
+  // Makes the referees start from the current state.
   void BeginWatching();
 
   // These three settings take effect with the next Wait.
@@ -90,8 +98,14 @@ class WatchedMarket final : EventSink {
   void SetLie(std::size_t contract, std::int64_t ppm) { lies_ppm_[contract] = ppm; }
   void SetSilent(std::size_t contract, bool is_silent) { is_silent_[contract] = is_silent; }
 
-  // Posts prices, then advances time in one step. More than 9 s makes the indexes stale.
+  // The feeds post the true prices, which the marks follow in the next second.
+  void Post();
+  // Posts prices, advances time in one step, and runs one log entry. The entries of the following
+  // commands continue the second's work. More than 9 s makes the indexes stale.
+  void BeginSecond(std::int64_t seconds = 1);
+  // The same, but runs all work of the previous second and of the new one.
   void Wait(std::int64_t seconds = 1);
+  [[nodiscard]] bool has_work() const { return has_work_; }
   // Advances half a funding period, which collects enough premium samples.
   void Sample();
   // Advances until the next funding has been paid. A long wait freezes the contracts.
@@ -99,7 +113,8 @@ class WatchedMarket final : EventSink {
   void AwaitFunding(Thaw thaw = Thaw::kBeforeFunding);
 
   [[nodiscard]] Referee& referee() { return referee_; }
-  // Of both referees.
+  [[nodiscard]] testing::GapReferee& gaps() { return gaps_; }
+  // Of all referees.
   [[nodiscard]] Findings findings() const;
   [[nodiscard]] const KnownBooks& books() const { return referee_.books(); }
   [[nodiscard]] const Truth& truth() const { return truth_; }
@@ -114,10 +129,14 @@ class WatchedMarket final : EventSink {
   std::byte* ClaimSlowly(std::size_t /*length*/) override { return event_.data(); }
   void CommitSlowly(std::size_t length) override;
   void Apply(std::span<const testing::Command> commands);
+  void SendLine(const std::string& line);
+  void EndSecondIfDone();
+  void FinishSecond();
 
   Truth truth_;
-  Referee referee_{truth_};
-  FairnessReferee fairness_{truth_, referee_.books()};
+  testing::GapReferee gaps_;
+  Referee referee_{truth_, gaps_};
+  FairnessReferee fairness_{truth_, referee_.books(), gaps_};
   MatchingEngine engine_;
   alignas(8) std::array<std::byte, limits::kMaxEventBytes> event_{};
   std::vector<testing::Command>* kept_ = nullptr;
@@ -129,6 +148,9 @@ class WatchedMarket final : EventSink {
   std::array<bool, kContracts.size()> is_silent_{};
   Reason::Value reject_reason_ = Reason::NONE;
   bool was_applied_before_ = false;
+  bool has_work_ = false;
+  std::set<std::uint64_t> created_;
+  std::set<std::uint64_t> debtors_;
   std::set<std::pair<std::uint64_t, std::int64_t>> applied_;  // by SendNumbered
 };
 
