@@ -7,6 +7,7 @@
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/Posting.h"
 
 namespace lockstep::simulation {
 
@@ -18,6 +19,14 @@ void PositionBook::OnEvent(std::span<const std::byte> event) {
     OnUpdate(event);
   } else if (As<sbe::MarkPrice>(event)) {
     OnMark(event);
+  } else if (const auto posting = As<sbe::Posting>(event);
+             posting && posting->book() == sbe::LedgerBook::INSURANCE &&
+             posting->counterBook() == sbe::LedgerBook::FUTURES_FEES) {
+    paid_in_ += posting->amount();
+  }
+  referee_.HandleEvent(event);
+  if (!referee_.findings().empty()) {
+    verdict_.Fail(referee_.findings().begin()->second);
   }
 }
 

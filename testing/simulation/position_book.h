@@ -1,6 +1,6 @@
 // The futures wallets and positions of a simulated cluster with one contract, built from its events
 // alone. Each mark price triggers an exact check of the conservation invariant in
-// docs/futures-rules.md.
+// docs/futures-rules.md. The adversary's referee of price gaps sees the same events.
 //
 // Threads: one.
 #pragma once
@@ -12,6 +12,7 @@
 
 #include "lockstep_sbe/HoldingChange.h"
 #include "testing/simulation/verdict.h"
+#include "testing/support/gap_referee.h"
 
 namespace lockstep::simulation {
 
@@ -27,6 +28,7 @@ class PositionBook {
   [[nodiscard]] std::int64_t WalletOf(std::uint64_t account) const;
   // The number of position updates of this kind.
   [[nodiscard]] std::uint64_t CountOf(sbe::HoldingChange::Value change) const;
+  [[nodiscard]] const testing::GapReferee& referee() const { return referee_; }
 
  private:
   // All accounts are in one-way mode.
@@ -41,6 +43,7 @@ class PositionBook {
   void OnMark(std::span<const std::byte> event);
 
   Verdict& verdict_;
+  testing::GapReferee referee_;
   std::uint32_t symbol_ = 0;
   std::uint64_t fund_ = 0;  // the insurance fund's account
   std::map<std::uint64_t, Account> accounts_;

@@ -20,7 +20,7 @@ TEST(PositionBookTest, FindsAOneUnitDiscrepancy) {
   book.OnEvent(Make<sbe::MarkPrice>([](sbe::MarkPrice& mark) { mark.fundEquity(0); }));
   EXPECT_EQ(verdict.fault(), "");
   book.OnEvent(Make<sbe::MarkPrice>([](sbe::MarkPrice& mark) { mark.fundEquity(1); }));
-  EXPECT_THAT(verdict.fault(), testing::HasSubstr("1 units more"));
+  EXPECT_THAT(verdict.fault(), ::testing::HasSubstr("1 units more"));
 }
 
 }  // namespace

@@ -122,7 +122,7 @@ void SimulatedCustody::OnEvent(std::span<const std::byte> command,
 }
 
 void SimulatedCustody::OnResponse(std::span<const std::byte> command, const Payment& payment) {
-  if (payment.kind == sbe::PaymentKind::DEPOSIT) {
+  if (ReadMessageHeader(command).template_id == sbe::CreditDeposit::sbeTemplateId()) {
     deposits_.erase(Decode<sbe::CreditDeposit>(command).amount());
   }
   if (ReadMessageHeader(command).template_id != sbe::AdvanceWithdrawal::sbeTemplateId()) {

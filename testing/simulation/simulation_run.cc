@@ -65,6 +65,8 @@ SimulationRun::SimulationRun(const SimulationOptions& options)
   if (options.has_contract) {
     perpetual_ =
         std::make_unique<PerpetualMarket>(*markets_.back().cluster, timeline_, options.pace);
+    reversals_ = std::make_unique<SimulatedReversals>(
+        *markets_.back().cluster, static_cast<std::uint64_t>(options.traders), timeline_);
   }
   if (options.has_custody) {
     custody_ = std::make_unique<SimulatedCustody>(*markets_.front().cluster,
@@ -133,6 +135,8 @@ SimulationReport SimulationRun::Run() {
     report.liquidations += positions.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
                            positions.CountOf(sbe::HoldingChange::TAKEOVER);
     report.deleveragings += positions.CountOf(sbe::HoldingChange::DELEVERAGING);
+    report.haircuts += positions.referee().haircuts();
+    report.restrictions += positions.referee().restrictions();
     report.fundings += positions.CountOf(sbe::HoldingChange::FUNDING);
     report.crashes += market.cluster->crashes();
     report.leader_crashes += market.cluster->leader_crashes();
@@ -155,6 +159,9 @@ SimulationReport SimulationRun::Run() {
 
 void SimulationRun::Repair() {
   is_repaired_ = true;
+  if (reversals_ != nullptr) {
+    reversals_->Finish();
+  }
   if (custody_ != nullptr) {
     custody_->Finish();
   }
@@ -200,6 +207,9 @@ std::string SimulationRun::Missing() {
     if (std::string missing = trader->Missing(); !missing.empty()) {
       return missing;
     }
+  }
+  if (reversals_ != nullptr && !reversals_->Missing().empty()) {
+    return reversals_->Missing();
   }
   return custody_ == nullptr ? std::string() : custody_->Missing();
 }

@@ -26,6 +26,7 @@
 #include "testing/simulation/perpetual_market.h"
 #include "testing/simulation/planted.h"
 #include "testing/simulation/simulated_custody.h"
+#include "testing/simulation/simulated_reversals.h"
 #include "testing/simulation/symbol_migrator.h"
 #include "testing/simulation/timeline.h"
 #include "testing/simulation/transfer_book.h"
@@ -68,6 +69,8 @@ struct SimulationReport {
   std::uint64_t migrations = 0;    // symbol migrations
   std::uint64_t liquidations = 0;  // including takeovers
   std::uint64_t deleveragings = 0;
+  std::uint64_t haircuts = 0;
+  std::uint64_t restrictions = 0;
   std::uint64_t fundings = 0;  // funding payments
   std::uint64_t payouts = 0;   // paid withdrawals
   std::uint64_t responses = 0;
@@ -137,9 +140,10 @@ class SimulationRun {
   std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
   std::vector<std::unique_ptr<SymbolMigrator>> migrators_;
   std::vector<std::unique_ptr<FixTrader>> fix_traders_;
-  std::unique_ptr<PerpetualMarket> perpetual_;  // null: no contract
-  std::unique_ptr<SimulatedCustody> custody_;   // null: no custody
-  std::uint64_t epoch_ = 0;                     // of the last map
+  std::unique_ptr<PerpetualMarket> perpetual_;     // null: no contract
+  std::unique_ptr<SimulatedCustody> custody_;      // null: no custody
+  std::unique_ptr<SimulatedReversals> reversals_;  // null: no contract
+  std::uint64_t epoch_ = 0;                        // of the last map
   bool is_repaired_ = false;
 };
 

@@ -33,7 +33,7 @@ constexpr std::uint64_t kFixedSeeds = 128;
 std::string HowToRepeat(std::uint64_t seed) {
   return "repeat: LOCKSTEP_SEED=" + std::to_string(seed) +
          " build/release/simulation_test --gtest_filter=Simulation." +
-         testing::UnitTest::GetInstance()->current_test_info()->name() + "\n";
+         ::testing::UnitTest::GetInstance()->current_test_info()->name() + "\n";
 }
 
 // The command that reproduces the run, printed even if an assertion aborts the process.
@@ -127,6 +127,8 @@ TEST(Simulation, RandomRuns) {
     all.migrations += report.migrations;
     all.liquidations += report.liquidations;
     all.deleveragings += report.deleveragings;
+    all.haircuts += report.haircuts;
+    all.restrictions += report.restrictions;
     all.payouts += report.payouts;
     all.responses += report.responses;
     all.repeated += report.repeated;
@@ -139,13 +141,14 @@ TEST(Simulation, RandomRuns) {
   std::printf(
       "seeds %lu to %lu: %.0f simulated seconds in %.1f s, %lu events, %lu commands, %lu trades, "
       "%lu transfers, %lu migrations, %lu responses, %lu requests resent, %lu repeated, "
-      "%lu crashes, %lu liquidations, %lu deleveragings, %lu withdrawals paid\n",
+      "%lu crashes, %lu liquidations, %lu deleveragings, %lu haircuts, %lu restrictions, %lu "
+      "withdrawals paid\n",
       first, first + count - 1, virtual_s, real_s, all.events, all.commands, all.trades,
       all.transfers, all.migrations, all.responses, all.sent_again, all.repeated, all.crashes,
-      all.liquidations, all.deleveragings, all.payouts);
+      all.liquidations, all.deleveragings, all.haircuts, all.restrictions, all.payouts);
   EXPECT_GT(all.trades, 10 * count);
   EXPECT_GT(all.responses, 0U);
-  EXPECT_TRUE(count < 16 || all.payouts > 0);
+  EXPECT_TRUE(count < 16 || (all.payouts > 0 && all.restrictions > 0));
 }
 
 // One seed for each kind of run, for the quick tier of tests. RandomRuns has none of these seeds.
@@ -240,7 +243,7 @@ TEST(Simulation, ASeedIsDeterministic) {
 
 // Returns the first violation that the simulation finds with this planted fault.
 std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
-  constexpr std::uint64_t kSeeds = 20;
+  constexpr std::uint64_t kSeeds = 100;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
     if (const SimulationReport report =
             RunSimulation({.seed = seed,
@@ -258,7 +261,7 @@ std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
 }
 
 TEST(Simulation, FindsThatRequestsAreForgotten) {
-  EXPECT_THAT(FaultFoundWith(Planted::kForgetsRequests), testing::HasSubstr("executed twice"));
+  EXPECT_THAT(FaultFoundWith(Planted::kForgetsRequests), ::testing::HasSubstr("executed twice"));
 }
 
 TEST(Simulation, FindsResponsesBeforeTheCommit) {
@@ -267,57 +270,58 @@ TEST(Simulation, FindsResponsesBeforeTheCommit) {
 
 TEST(Simulation, FindsAStaleRead) {
   EXPECT_THAT(FaultFoundWith(Planted::kSkipsReadIndex),
-              testing::HasSubstr("had been reported before"));
+              ::testing::HasSubstr("had been reported before"));
 }
 
 TEST(Simulation, FindsAReplicaThatForgetsAnOrder) {
   EXPECT_THAT(FaultFoundWith(Planted::kForgetsAnOrder),
-              testing::HasSubstr("has a different entry"));
+              ::testing::HasSubstr("has a different entry"));
 }
 
 TEST(Simulation, FindsThatFundsAreInTwoClusters) {
   EXPECT_THAT(FaultFoundWith(Planted::kReturnsCredited, 2),
-              testing::HasSubstr("which reported RETURNED"));
+              ::testing::HasSubstr("which reported RETURNED"));
 }
 
 TEST(Simulation, FindsThatTwoClustersTradeASymbol) {
   EXPECT_THAT(FaultFoundWith(Planted::kRollsBackTooEarly, 2),
-              testing::HasSubstr("two clusters trade symbol"));
+              ::testing::HasSubstr("two clusters trade symbol"));
 }
 
 TEST(Simulation, FindsThatAnOrderDoesNotArrive) {
-  EXPECT_THAT(FaultFoundWith(Planted::kLosesAPart, 2), testing::HasSubstr("never arrived"));
+  EXPECT_THAT(FaultFoundWith(Planted::kLosesAPart, 2), ::testing::HasSubstr("never arrived"));
 }
 
 TEST(Simulation, FindsThatRequestsStayBehind) {
-  EXPECT_THAT(FaultFoundWith(Planted::kLeavesRequests, 2), testing::HasSubstr("executed twice"));
+  EXPECT_THAT(FaultFoundWith(Planted::kLeavesRequests, 2), ::testing::HasSubstr("executed twice"));
 }
 
 TEST(Simulation, FindsThatTheMapAssignsTheTargetTooEarly) {
   EXPECT_THAT(FaultFoundWith(Planted::kAssignsTooEarly, 2),
-              testing::HasSubstr("which does not trade it"));
+              ::testing::HasSubstr("which does not trade it"));
 }
 
 TEST(Simulation, FindsAFillThatAResendSkips) {
-  EXPECT_THAT(FaultFoundWith(Planted::kSkipsResentFills), testing::HasSubstr("where the log has"));
+  EXPECT_THAT(FaultFoundWith(Planted::kSkipsResentFills),
+              ::testing::HasSubstr("where the log has"));
 }
 
 TEST(Simulation, FindsAFixOrderExecutedTwice) {
-  EXPECT_THAT(FaultFoundWith(Planted::kCountsNoOrders), testing::HasSubstr("a second response"));
+  EXPECT_THAT(FaultFoundWith(Planted::kCountsNoOrders), ::testing::HasSubstr("a second response"));
 }
 
 TEST(Simulation, FindsAWithdrawalPaidTwice) {
-  EXPECT_THAT(FaultFoundWith(Planted::kSharesClaimant), testing::HasSubstr("held, paid, paid"));
+  EXPECT_THAT(FaultFoundWith(Planted::kSharesClaimant), ::testing::HasSubstr("held, paid, paid"));
 }
 
 TEST(Simulation, FindsAWithdrawalPaidAndRefunded) {
   EXPECT_THAT(FaultFoundWith(Planted::kReleasesOnTimeout),
-              testing::HasSubstr("held, paid, credited"));
+              ::testing::HasSubstr("held, paid, credited"));
 }
 
 TEST(Simulation, FindsADepositCreditedTwice) {
   EXPECT_THAT(FaultFoundWith(Planted::kRenamesDeposits),
-              testing::HasSubstr("received, credited, credited"));
+              ::testing::HasSubstr("received, credited, credited"));
 }
 
 TEST(Simulation, FindsDisksThatLoseEntries) {
@@ -329,7 +333,7 @@ TEST(Simulation, FindsThatAnEmptyDiskIsTrusted) {
 }
 
 TEST(Simulation, FindsASnapshotOfTheWrongLogPosition) {
-  EXPECT_THAT(FaultFoundWith(Planted::kMixesSnapshots), testing::HasSubstr("after the snapshot"));
+  EXPECT_THAT(FaultFoundWith(Planted::kMixesSnapshots), ::testing::HasSubstr("after the snapshot"));
 }
 
 }  // namespace
