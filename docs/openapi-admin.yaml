@@ -420,7 +420,8 @@ paths:
         - name: status
           in: query
           required: true
-          schema: {type: string, enum: [ACTIVE, DISABLED]}
+          description: The Coordinator sends RESTRICTED and UNRESTRICTED for a customer with a shortfall
+          schema: {type: string, enum: [ACTIVE, DISABLED, RESTRICTED, UNRESTRICTED]}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
@@ -2432,7 +2433,7 @@ components:
         position: {type: integer, description: The position in the command log}
         audit: {type: integer, description: The line number in the audit log}
         accountId: {type: integer}
-        status: {type: string, enum: [ACTIVE, DISABLED]}
+        status: {type: string, enum: [ACTIVE, DISABLED, RESTRICTED, UNRESTRICTED]}
         cancelledOrders: {type: integer, description: 'Only if the account was disabled'}
     AccountTermsAct:
       type: object
@@ -2819,12 +2820,13 @@ components:
     DepositShortfall:
       type: object
       additionalProperties: false
-      required: [accountId, asset, amount, frozen, otherAccounts]
+      required: [accountId, asset, amount, frozen, restricted, otherAccounts]
       properties:
         accountId: {type: integer, format: int64}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/Decimal'}
         frozen: {type: boolean, description: 'Whether the account is disabled on this cluster'}
+        restricted: {type: boolean, description: 'The same under rules 10, where the other clusters restrict the customer instead of freezing them'}
         otherAccounts:
           type: array
           description: 'Of the same customer'
