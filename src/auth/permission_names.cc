@@ -22,7 +22,8 @@ constexpr std::array kPermissionNames = {PermissionName{"READ", kPermissionRead}
                                          PermissionName{"RISK", kPermissionRisk},
                                          PermissionName{"FINANCE", kPermissionFinance},
                                          PermissionName{"CUSTODY", kPermissionCustody},
-                                         PermissionName{"EVENTS", kPermissionEvents}};
+                                         PermissionName{"EVENTS", kPermissionEvents},
+                                         PermissionName{"RELAY", kPermissionRelay}};
 
 }  // namespace
 

@@ -19,15 +19,21 @@ inline constexpr std::uint32_t kPermissionRisk = 128;      // also halt markets 
 inline constexpr std::uint32_t kPermissionFinance = 256;   // also approve withdrawals, collect fees
 inline constexpr std::uint32_t kPermissionCustody = 512;   // credit deposits and pay withdrawals
 inline constexpr std::uint32_t kPermissionEvents = 1'024;  // read the event stream
+// Carry transfers, migrations and terms between clusters. ADMIN does not include it.
+inline constexpr std::uint32_t kPermissionRelay = 2'048;
 inline constexpr std::uint32_t kReadingRoles =
     kPermissionSupport | kPermissionRisk | kPermissionFinance;
 inline constexpr std::uint32_t kAllRoles =
-    kPermissionAdmin | kReadingRoles | kPermissionCustody | kPermissionEvents;
+    kPermissionAdmin | kReadingRoles | kPermissionCustody | kPermissionEvents | kPermissionRelay;
+// These move value without a second operator, so only programs should hold them.
+inline constexpr std::uint32_t kProgramPermissions =
+    kPermissionRelay | kPermissionCustody | kPermissionFeed;
 
-// Nobody can grant these two. They are what remains of a key that the Auth service has not
-// confirmed for too long.
+// Nobody can grant these. They are what remains of a key that the Auth service has not confirmed
+// for too long, or of a login after an operator's reset.
 inline constexpr std::uint32_t kPermissionCancel = 1U << 16U;  // of TRADE: cancel own orders
 inline constexpr std::uint32_t kPermissionHalt = 1U << 17U;    // of RISK: halt, and cancel orders
+inline constexpr std::uint32_t kPermissionReduce = 1U << 18U;  // of TRADE: close near the mark
 
 [[nodiscard]] constexpr std::uint32_t StalePermissionsOf(std::uint32_t permissions) {
   return ((permissions & kPermissionTrade) != 0 ? kPermissionCancel : 0U) |

@@ -88,16 +88,37 @@ enum class AdminScope : std::uint8_t {
   kEverywhere,  // to all clusters, unless it names a symbol
 };
 
+// Whether a request can move value to somebody, and what then keeps one operator from doing so:
+// docs/admin.md, "Two operators".
+enum class MovesValue : std::uint8_t {
+  kNever,
+  kCounted,    // it names an amount, which counts toward the operator's threshold of the day
+  kUncounted,  // no amount bounds its effect, so it needs two operators or a program
+};
+
 struct AdminEndpoint {
+  constexpr AdminEndpoint(AdminEndpointId the_id, HttpMethod the_method, std::string_view the_path,
+                          std::string_view the_action, MovesValue moves,
+                          std::uint32_t the_roles = 0, AdminScope the_scope = AdminScope::kLocal)
+      : id(the_id),
+        method(the_method),
+        path(the_path),
+        action(the_action),
+        moves_value(moves),
+        roles(the_roles),
+        scope(the_scope) {}
+
   AdminEndpointId id;
   HttpMethod method;
   std::string_view path;    // "/admin/v1/symbol"
   std::string_view action;  // the name in the audit log; empty: read-only
-  std::uint32_t roles = 0;  // the permissions besides ADMIN of which any one suffices
-  AdminScope scope = AdminScope::kLocal;
+  MovesValue moves_value;
+  std::uint32_t roles;  // the permissions besides ADMIN of which any one suffices
+  AdminScope scope;
 };
 
 [[nodiscard]] std::span<const AdminEndpoint> AdminEndpoints();
+[[nodiscard]] const AdminEndpoint& EndpointOf(AdminEndpointId id);
 
 // Returns the endpoint that takes the same parameters for another action, or else `id` itself. Of
 // two such endpoints, both return the first.

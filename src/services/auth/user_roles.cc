@@ -7,7 +7,9 @@
 
 namespace lockstep {
 
-std::uint32_t RolesOf(const User& user) { return user.is_operator ? kAllRoles : user.roles; }
+std::uint32_t RolesOf(const User& user) {
+  return user.is_operator ? kAllRoles & ~kPermissionRelay : user.roles;
+}
 
 AuthResult<bool> AssignRoles(User& user, std::uint32_t roles) {
   if ((roles & ~kAllRoles) != 0) {
