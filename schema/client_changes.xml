@@ -25,7 +25,7 @@
     AssignDepositAddress ListWithdrawalAddress CreditDeposit RequestWithdrawal AdvanceWithdrawal CollectFunds ClosePositions SetNetworkRules
     ChangeDepositAddress CreditExactDeposit ReverseDeposit ApproveDeposit CustodyTerms NetworkRules CustodyBalance AddressReport Posting HouseFunds
     PositionsClosed MarginRow OpenInterestRow ApproveOpening CreditOpening SetDepositCutoff OpeningReport SessionStep SessionEvent CommitRecords
-    TimelineStep TimelineReport TimelineRow CopyTerm TermRow
+    TimelineStep TimelineReport TimelineRow CopyTerm TermRow ApproveAction
   </sender>
 
   <types>

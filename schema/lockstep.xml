@@ -8,7 +8,7 @@
     quantity       signed 64 bit, in lots: units of 10^-quantityScale of the symbol, in the base asset
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
-  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events, but for the opening commands 64 and 65 · 70-79 queries and their responses ·
+  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 39 timelines · 40-69 events, but for the commands 64, 65, 68 and 69 · 70-79 queries and their responses ·
   80-93 session and subscription messages of the binary gateway · 94-95 listing commands · 96-97 market news · 99 copied terms · 100-102 derived market data · 103-109 networks and deposits · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -1772,6 +1772,9 @@
     <field name="planHigh" id="2" type="uint64" description="With planLow: a hash of all balances, against which the gateway checks each one"/>
     <field name="planLow" id="3" type="uint64"/>
   </sbe:message>
+  <sbe:message name="ApproveAction" id="69" description="Since rules 10. Asks whether two operators want the action of its stamp. The gateway sends the action's commands only if they do">
+    <field name="header" id="1" type="CommandHeader"/>
+  </sbe:message>
   <sbe:message name="CreditOpening" id="65" description="Since rules 9. Credits the balance that a customer brings from another system, once for each account and asset">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="planHigh" id="2" type="uint64"/>
@@ -1788,7 +1791,7 @@
     <field name="arrivalSeconds" id="3" type="uint32" description="Unix time; replaces an earlier cutoff"/>
     <field name="reserved" id="4" type="uint32"/>
   </sbe:message>
-  <sbe:message name="OpeningReport" id="67" description="The last event of each command of an import, and a row of an OPENING query">
+  <sbe:message name="OpeningReport" id="67" description="The last event of each command of an import and of ApproveAction, and a row of an OPENING query">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="targetAccount" id="3" type="uint64"/>

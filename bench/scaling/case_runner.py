@@ -43,7 +43,7 @@ CARRIERS = {
     "CreditExactDeposit": "POST /admin/v1/custody/deposit, dust", "ReverseDeposit": "POST /admin/v1/custody/deposit/reverse",
     "ApproveDeposit": "POST /admin/v1/custody/deposit/approve",
     "ApproveOpening": "POST /admin/v1/import/approval", "CreditOpening": "POST /admin/v1/import/balances",
-    "CopyTerm": "POST /admin/v1/terms",
+    "CopyTerm": "POST /admin/v1/terms", "ApproveAction": "POST /admin/v1/import/approval",  # which runs the same check
     "SetDepositCutoff": "POST /admin/v1/import/cutoffs",
     "TimelineStep": "POST /admin/v1/timeline", "ClosePositions": "DELETE /admin/v1/account/positions"}
 UNSIGNED = ("listenKey", "/map", "/nodes", "exchangeInfo", "coordinator/v1/moves")

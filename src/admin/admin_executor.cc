@@ -9,6 +9,7 @@
 
 #include "admin/actions/admin_action.h"
 #include "admin/actions/admin_error.h"
+#include "admin/actions/second_operator_rule.h"
 #include "base/counter.h"
 #include "base/status.h"
 #include "base/strong_id.h"
@@ -204,10 +205,11 @@ void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>&
 
 void AdminExecutor::Begin(Actions::Place action) {
   const RequestKey key = action->key;
+  std::vector<ActionStep>& steps = action->action.steps;
+  const std::size_t first = action->action.begins_with_approval ? 1 : 0;
   if (refusal_) {
     Reject(action, MakeError(*refusal_));
-  } else if (!action->action.steps.empty() &&
-             !parts_.ingress.ReserveTarget(action->action.steps.front().command.bytes())) {
+  } else if (first < steps.size() && !parts_.ingress.ReserveTarget(steps[first].command.bytes())) {
     if (parts_.clock.WallNs() - action->received_ns < IngressAdapter::kReservationTimeoutNs) {
       unreserved_.push_back(key);
     } else {
@@ -215,7 +217,7 @@ void AdminExecutor::Begin(Actions::Place action) {
              MakeAdminError(AdminErrorKind::kNotReserved, IngressAdapter::kNotReservedText));
     }
   } else if (SendSteps(*action)) {
-    if (action->action.steps.empty()) {
+    if (steps.empty()) {
       Complete(action);
     }
   } else if (action->sent != 0) {
@@ -229,7 +231,8 @@ void AdminExecutor::Begin(Actions::Place action) {
 }
 
 bool AdminExecutor::SendSteps(ActionInFlight& action) {
-  for (; action.sent < action.action.steps.size(); ++action.sent) {
+  const bool awaits_approval = action.action.begins_with_approval && action.answered == 0;
+  for (; action.sent < (awaits_approval ? 1 : action.action.steps.size()); ++action.sent) {
     ActionStep& step = action.action.steps[action.sent];
     const auto written = parts_.in_flight.Send(action, [&] {
       return parts_.ingress.SubmitCommand(
@@ -272,8 +275,15 @@ void AdminExecutor::OnPrivateEvent(const PrivateEvent& event) {
     return;
   }
   action->outcomes[step_ref.step] = *outcome;
-  if (++action->answered < action->action.steps.size()) {
+  const bool is_approval = action->action.begins_with_approval && step_ref.step == 0;
+  if (is_approval && outcome->reason != sbe::RejectReason::NONE) {
+    action->outcomes.resize(1);
+  }
+  if (++action->answered < action->outcomes.size()) {
     action->result = WrittenCommand::Result::kPart;
+    if (is_approval) {
+      unsent_.push_back(action->key);
+    }
   } else {
     action->result = WrittenCommand::Result::kWhole;
     complete_.push_back(action);
@@ -284,12 +294,32 @@ void AdminExecutor::FlushEvents() {
   for (const Actions::Place action : std::exchange(complete_, {})) {
     Complete(action);
   }
+  SendUnsent();
+}
+
+void AdminExecutor::SendUnsent() {
+  for (const RequestKey& key : std::exchange(unsent_, {})) {
+    // A resent request may have taken the place of an abandoned one.
+    const auto action = actions_.Find(key);
+    if (action != actions_.end() && action->sent != 0 && !SendSteps(*action)) {
+      unsent_.push_back(key);
+    }
+  }
 }
 
 void AdminExecutor::Complete(Actions::Place action) {
   AuditOutcome audit_outcome{.intent = action->intent, .result = "DONE"};
   std::vector<StepOutcome> outcomes;
   std::optional<ApiError> error;
+  if (action->action.begins_with_approval) {
+    const sbe::RejectReason::Value reason = action->outcomes.front()->reason;
+    action->outcomes.erase(action->outcomes.begin());
+    if (reason != sbe::RejectReason::NONE) {
+      error = reason == sbe::RejectReason::NEEDS_OTHER_APPROVER
+                  ? NeedsSecondOperator()
+                  : MakeAdminError(reason, action->action.what);
+    }
+  }
   for (const auto& outcome : action->outcomes) {
     outcomes.push_back(*outcome);
     audit_outcome.position = std::max(audit_outcome.position, outcome->position);
@@ -343,12 +373,7 @@ void AdminExecutor::OnTick() {
       Begin(action);
     }
   }
-  for (const RequestKey& key : std::exchange(unsent_, {})) {
-    const auto action = actions_.Find(key);
-    if (action != actions_.end() && !SendSteps(*action)) {
-      unsent_.push_back(key);
-    }
-  }
+  SendUnsent();
   actions_.EvictExpiredResponses();
 }
 

@@ -106,6 +106,7 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   void Begin(Actions::Place action);
   // Submits the remaining steps. Returns false if some are still unsent.
   bool SendSteps(ActionInFlight& action);
+  void SendUnsent();
   // Called when every step has its outcome.
   void Complete(Actions::Place action);
   // Rejects an action before any step was sent.
@@ -123,7 +124,7 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   std::unordered_map<RequestId, StepRef, IdHash> steps_;  // keyed by the step's request id
   std::vector<Actions::Place> complete_;                  // since the last flush
   std::vector<RequestKey> unreserved_;                    // see IngressAdapter::ReserveTarget
-  std::vector<RequestKey> unsent_;                  // actions with steps that found the ring full
+  std::vector<RequestKey> unsent_;                  // begun actions whose further steps are due
   std::unordered_set<std::string> being_replaced_;  // AdminAction::replaces
 };
 

@@ -284,7 +284,8 @@ class AdminGateway::Impl final : public HttpHandler {
                               reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {
-      second_operator_.Apply(action, call.identity, keys_, reference_, reader);
+      second_operator_.Apply(action, {endpoint, call.identity, keys_, reference_, partition_},
+                             reader);
     }
     if (reader.failed()) {
       Reject(call, attempt, *reader.error());

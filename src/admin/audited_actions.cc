@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "admin/actions/admin_error.h"
+#include "admin/actions/second_operator_rule.h"
 #include "admin/operator_request.h"
 #include "protocol/text/json_writer.h"
 
@@ -12,7 +13,8 @@ AuditedActions::AuditedActions(const Dependencies& deps)
     : keys_(deps.keys),
       endpoint_(deps.endpoint),
       authorization_(deps.keys, deps.clock),
-      audit_(deps.audit, deps.loop, deps.clock) {}
+      audit_(deps.audit, deps.loop, deps.clock),
+      separates_duties_(deps.separates_duties) {}
 
 void AuditedActions::Reject(HttpResponder& responder, const ApiError& error) {
   HttpReply reply;
@@ -51,7 +53,15 @@ void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
   if (!received.identity()) {
     return reject(received.identity().error());
   }
-  on_admitted(received.reader(), received.attempt(), reject);
+  on_admitted(received, reject);
+}
+
+bool AuditedActions::HasSecondOperator(OperatorRequest& request, std::int64_t received_ns) {
+  const Identity& sender = *request.identity();
+  return !separates_duties_ || !separates_duties_() ||
+         (sender.permissions & kPermissionRelay) != 0 ||
+         approvals_.Second(HashOfRequest(request.attempt().action, request.parameters()),
+                           keys_.MainAccountOf(sender.account), sender.request_id, received_ns);
 }
 
 void AuditedActions::Show(std::string_view name, const HttpRequest& request,
@@ -59,31 +69,32 @@ void AuditedActions::Show(std::string_view name, const HttpRequest& request,
                           const std::function<void(ParameterReader&)>& respond,
                           std::uint32_t roles) {
   Admit(name, request, responder, roles,
-        [&](ParameterReader& reader, const AuditAttempt& /*attempt*/, const RejectFn& /*refuse*/) {
-          respond(reader);
-        });
+        [&](OperatorRequest& received, const RejectFn& /*reject*/) { respond(received.reader()); });
 }
 
-void AuditedActions::Run(std::string_view name, const HttpRequest& request,
+void AuditedActions::Run(std::string_view name, MovesValue moves_value, const HttpRequest& request,
                          const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
                          std::uint32_t roles) {
-  Admit(name, request, *responder, roles,
-        [&](ParameterReader& reader, const AuditAttempt& attempt, const RejectFn& reject) {
-          Task task = prepare(reader);
-          reader.CheckAllRead();
-          if (reader.failed()) {
-            return reject(*reader.error());
-          }
-          audit_.Announce(attempt, [this, name, task = std::move(task),
-                                    responder](const Result<std::uint64_t>& number) {
-            if (number) {
-              Execute(name, task, *number, responder);
-            } else {
-              Reject(*responder,
-                     MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message()));
-            }
-          });
-        });
+  Admit(name, request, *responder, roles, [&](OperatorRequest& received, const RejectFn& reject) {
+    ParameterReader& reader = received.reader();
+    Task task = prepare(reader);
+    reader.CheckAllRead();
+    if (reader.failed()) {
+      return reject(*reader.error());
+    }
+    if (moves_value != MovesValue::kNever && !HasSecondOperator(received, request.received_ns())) {
+      return reject(NeedsSecondOperator());
+    }
+    audit_.Announce(received.attempt(), [this, name, task = std::move(task),
+                                         responder](const Result<std::uint64_t>& number) {
+      if (number) {
+        Execute(name, task, *number, responder);
+      } else {
+        Reject(*responder,
+               MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message()));
+      }
+    });
+  });
 }
 
 void AuditedActions::Execute(std::string_view name, const Task& task, std::uint64_t intent,

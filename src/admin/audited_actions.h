@@ -12,6 +12,8 @@
 #include <string_view>
 
 #include "admin/admin_audit.h"
+#include "admin/api/admin_endpoint.h"
+#include "admin/pending_approvals.h"
 #include "auth/audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
@@ -23,6 +25,8 @@
 
 namespace lockstep {
 
+class OperatorRequest;
+
 class AuditedActions {
  public:
   struct Dependencies {
@@ -31,6 +35,8 @@ class AuditedActions {
     AuditLog& audit;
     IoThread& loop;
     std::uint64_t endpoint;  // part of the request id; unique to each handler
+    // Whether an action that moves value needs two operators now. Empty: it never does.
+    std::function<bool()> separates_duties = {};
   };
   explicit AuditedActions(const Dependencies& deps);
 
@@ -41,7 +47,7 @@ class AuditedActions {
   // Parses the action's parameters, and returns the task to run.
   using Prepare = std::function<Task(ParameterReader&)>;
   // `name` must be a string literal. Each of `roles` suffices instead of ADMIN.
-  void Run(std::string_view name, const HttpRequest& request,
+  void Run(std::string_view name, MovesValue moves_value, const HttpRequest& request,
            const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
            std::uint32_t roles = 0);
 
@@ -55,10 +61,11 @@ class AuditedActions {
 
  private:
   using RejectFn = std::function<void(const ApiError&)>;
-  using OnAdmitted = std::function<void(ParameterReader&, const AuditAttempt&, const RejectFn&)>;
+  using OnAdmitted = std::function<void(OperatorRequest&, const RejectFn&)>;
   // Calls `on_admitted` if the sender is authorized, and otherwise rejects the request.
   void Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
              std::uint32_t roles, const OnAdmitted& on_admitted);
+  [[nodiscard]] bool HasSecondOperator(OperatorRequest& request, std::int64_t received_ns);
   // Called once the intent is in the audit log.
   void Execute(std::string_view name, const Task& task, std::uint64_t intent,
                const std::shared_ptr<HttpResponder>& responder);
@@ -68,6 +75,8 @@ class AuditedActions {
   const ReferenceData no_symbols_;  // no parameter names a symbol
   Authorization authorization_;
   AdminAudit audit_;
+  const std::function<bool()> separates_duties_;
+  PendingApprovals approvals_;
 };
 
 }  // namespace lockstep

@@ -165,12 +165,14 @@ void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
   const auto action = std::ranges::find(kActions, request.path(), &Action::path);
   const auto read = std::ranges::find(kReads, request.path(), &ReadEndpoint::path);
   if (action != kActions.end() && request.method() == HttpMethod::kPost) {
-    return actions_.Run(action->name, request, responder, [this, action](ParameterReader& reader) {
-      return [task = action->prepare(control_, reader)](const AuditedActions::Finish& finish) {
-        const Status done = task();
-        finish(done.ok() ? Result<std::string>() : std::unexpected(done));
-      };
-    });
+    return actions_.Run(
+        action->name, MovesValue::kNever, request, responder,
+        [this, action](ParameterReader& reader) {
+          return [task = action->prepare(control_, reader)](const AuditedActions::Finish& finish) {
+            const Status done = task();
+            finish(done.ok() ? Result<std::string>() : std::unexpected(done));
+          };
+        });
   }
   if (read != kReads.end() && request.method() == HttpMethod::kGet) {
     return actions_.Show(read->name, request, *responder, [&](ParameterReader& reader) {

@@ -26,7 +26,8 @@ void RefuseWitness(const ApiCall& call, const char* why) {
 }  // namespace
 
 std::string_view PointGate::PointOf(const HttpRequest& request, const Identity& sender) const {
-  const bool moves_money = (sender.permissions & (kPermissionAdmin | kPermissionCustody)) != 0;
+  const bool moves_money =
+      (sender.permissions & (kPermissionAdmin | kPermissionCustody | kPermissionRelay)) != 0;
   return keeper_ != nullptr && moves_money ? request.Header(kPointHeader) : std::string_view();
 }
 

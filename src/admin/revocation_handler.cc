@@ -33,14 +33,16 @@ void RevocationHandler::Handle(const HttpRequest& request,
     return AuditedActions::Reject(*responder,
                                   MakeRouteError(request.path() == kPath ? "POST" : ""));
   }
-  actions_.Run("REVOKE_KEY", request, responder, [this](ParameterReader& reader) {
-    std::string key(reader.Mandatory("key"));
-    if (!reader.failed() && !IsApiKeyFormat(key)) {
-      reader.Fail(ErrorKind::kIllegalCharacters, "key", kApiKeyRange);
-    }
-    return
-        [this, key = std::move(key)](const AuditedActions::Finish& finish) { Revoke(key, finish); };
-  });
+  actions_.Run("REVOKE_KEY", MovesValue::kNever, request, responder,
+               [this](ParameterReader& reader) {
+                 std::string key(reader.Mandatory("key"));
+                 if (!reader.failed() && !IsApiKeyFormat(key)) {
+                   reader.Fail(ErrorKind::kIllegalCharacters, "key", kApiKeyRange);
+                 }
+                 return [this, key = std::move(key)](const AuditedActions::Finish& finish) {
+                   Revoke(key, finish);
+                 };
+               });
 }
 
 void RevocationHandler::Revoke(const std::string& key, const AuditedActions::Finish& finish) {

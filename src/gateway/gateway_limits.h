@@ -63,6 +63,8 @@ struct GatewayLimits {
 
   // Refuses Deposit and Withdraw, because only the admin API asks for a second operator.
   bool adjustments_need_admin_api = false;
+  // Likewise refuses every admin command that can move value.
+  bool separates_duties = false;
 };
 
 static_assert(limits::kMaxCommandBytes + kFrameHeaderBytes <= limits::kMaxWireMessageBytes);

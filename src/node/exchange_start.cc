@@ -55,6 +55,7 @@ Result<PortOptions> CheckPorts(const NodeRole& role) {
   ports.sbe.cores = config.sbe_cores;
   ports.sbe.limits = config.binary_limits;
   ports.sbe.limits.adjustments_need_admin_api = !config.second_operator.thresholds.empty();
+  ports.sbe.limits.separates_duties = config.second_operator.separates_duties;
   ports.web.address = http_address.host;
   ports.web.port = http_address.port;
   ports.web.tls = config.tls;

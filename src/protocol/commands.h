@@ -14,6 +14,7 @@
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
 #include "lockstep_sbe/AmendOrder.h"
+#include "lockstep_sbe/ApproveAction.h"
 #include "lockstep_sbe/ApproveDeposit.h"
 #include "lockstep_sbe/ApproveOpening.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
@@ -142,6 +143,7 @@ inline constexpr std::uint32_t kRisk = kPermissionAdmin | kPermissionRisk;
 inline constexpr std::uint32_t kHalters = kRisk | kPermissionHalt;
 inline constexpr std::uint32_t kFinance = kPermissionAdmin | kPermissionFinance;
 inline constexpr std::uint32_t kConnectors = kPermissionAdmin | kPermissionCustody;
+inline constexpr std::uint32_t kRelays = kPermissionAdmin | kPermissionRelay;
 
 // The first row stands for every other template.
 inline constexpr std::array kRows = {
@@ -150,8 +152,8 @@ inline constexpr std::array kRows = {
                sbe::NewOrder::symbolEncodingOffset(), kNoField, kHeld),
     CommandRow(ShapeOf<sbe::CancelOrder>(2), 0, kOrder, {kCancellers, 0}, kCustomerMessage,
                sbe::CancelOrder::symbolEncodingOffset(), kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::CancelAll>(0), 0, kOrder, {kCancellers, kHalters}, kCustomerMessage,
-               sbe::CancelAll::symbolEncodingOffset(), kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::CancelAll>(0), 0, kOrder, {kCancellers, kHalters | kRelays},
+               kCustomerMessage, sbe::CancelAll::symbolEncodingOffset(), kNoField, kPasses),
     CommandRow(ShapeOf<sbe::CancelAllAfter>(0), kRulesOfCountdowns, kOrder, {kPermissionTrade, 0},
                kCustomerMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::AmendOrder>(2), 0, kOrder, {kPermissionTrade, 0}, kCustomerMessage,
@@ -178,8 +180,8 @@ inline constexpr std::array kRows = {
                kNoMessage, sbe::DelistSymbol::symbolEncodingOffset(), kNoField, kPasses),
     CommandRow(ShapeOf<sbe::CreateAccount>(0), 0, kAdmin, {0, kPermissionAdmin}, kAdminMessage,
                kNoField, sbe::CreateAccount::newAccountEncodingOffset(), kPasses),
-    CommandRow(ShapeOf<sbe::SetAccountStatus>(0), 0, kAdmin, {0, kRisk}, kAdminMessage, kNoField,
-               sbe::SetAccountStatus::targetAccountEncodingOffset(), kPasses),
+    CommandRow(ShapeOf<sbe::SetAccountStatus>(0), 0, kAdmin, {0, kRisk | kRelays}, kAdminMessage,
+               kNoField, sbe::SetAccountStatus::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::Deposit>(0), 0, kAdmin, {0, kPermissionAdmin}, kAdminMessage, kNoField,
                sbe::Deposit::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::Withdraw>(0), 0, kAdmin, {0, kPermissionAdmin}, kAdminMessage, kNoField,
@@ -189,8 +191,8 @@ inline constexpr std::array kRows = {
     CommandRow(ShapeOf<sbe::SetAccountTerms>(0), kRulesOfAccountProfiles, kAdmin,
                {0, kPermissionAdmin}, kAdminMessage, kNoField,
                sbe::SetAccountTerms::targetAccountEncodingOffset(), kPasses),
-    CommandRow(ShapeOf<sbe::CopyTerm>(0), kRulesOfCommonTerms, kAdmin, {0, kPermissionAdmin},
-               kNoMessage, kNoField, sbe::CopyTerm::subjectEncodingOffset(), kPasses),
+    CommandRow(ShapeOf<sbe::CopyTerm>(0), kRulesOfCommonTerms, kAdmin, {0, kRelays}, kNoMessage,
+               kNoField, sbe::CopyTerm::subjectEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::Tick>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::SetPoolSizes>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField,
                kPasses),
@@ -200,19 +202,19 @@ inline constexpr std::array kRows = {
                kNoField, kPasses),
     // An edge moves funds to the cluster on which an order or a withdrawal needs them.
     CommandRow(ShapeOf<sbe::TransferOut>(1), kRulesOfTransfers, kTransfer,
-               {kPermissionTransfer | kPermissionTrade | kPermissionWithdraw, kPermissionAdmin},
+               {kPermissionTransfer | kPermissionTrade | kPermissionWithdraw, kRelays},
                kCustomerMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::TransferIn>(1), kRulesOfTransfers, kTransfer, {0, kPermissionAdmin},
+    CommandRow(ShapeOf<sbe::TransferIn>(1), kRulesOfTransfers, kTransfer, {0, kRelays}, kNoMessage,
+               kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::TransferDone>(1), kRulesOfTransfers, kTransfer, {0, kRelays},
                kNoMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::TransferDone>(1), kRulesOfTransfers, kTransfer, {0, kPermissionAdmin},
+    CommandRow(ShapeOf<sbe::TransferBack>(1), kRulesOfTransfers, kTransfer, {0, kRelays},
                kNoMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::TransferBack>(1), kRulesOfTransfers, kTransfer, {0, kPermissionAdmin},
+    CommandRow(ShapeOf<sbe::MoveSymbol>(1), kRulesOfTransfers, kMigration, {0, kRelays}, kNoMessage,
+               kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::ImportChunk>(0), kRulesOfTransfers, kMigration, {0, kRelays},
                kNoMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::MoveSymbol>(1), kRulesOfTransfers, kMigration, {0, kPermissionAdmin},
-               kNoMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::ImportChunk>(0), kRulesOfTransfers, kMigration, {0, kPermissionAdmin},
-               kNoMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::ImportAhead>(0), kRulesOfTransfers, kMigration, {0, kPermissionAdmin},
+    CommandRow(ShapeOf<sbe::ImportAhead>(0), kRulesOfTransfers, kMigration, {0, kRelays},
                kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::SetContract>(0), kRulesOfContracts, kContract, {0, kPermissionAdmin},
                kAdminMessage, sbe::SetContract::symbolEncodingOffset(),
@@ -259,11 +261,13 @@ inline constexpr std::array kRows = {
                kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::ApproveDeposit>(1), kRulesOfNetworks, kCustody, {0, kFinance},
                kNoMessage, kNoField, kNoField, kPasses),
-    CommandRow(ShapeOf<sbe::TimelineStep>(1), kRulesOfTimelines, kTimeline, {0, kPermissionAdmin},
+    CommandRow(ShapeOf<sbe::TimelineStep>(1), kRulesOfTimelines, kTimeline, {0, kRelays},
                kNoMessage, sbe::TimelineStep::symbolEncodingOffset(),
                sbe::TimelineStep::targetAccountEncodingOffset(), kPasses),
     CommandRow(ShapeOf<sbe::ApproveOpening>(0), kRulesOfOpeningBalances, kCustody,
                {0, kPermissionAdmin}, kNoMessage, kNoField, kNoField, kPasses),
+    CommandRow(ShapeOf<sbe::ApproveAction>(0), kRulesOfApprovedActions, kCustody, {0, kAllRoles},
+               kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::CreditOpening>(0), kRulesOfOpeningBalances, kCustody,
                {0, kPermissionAdmin}, kNoMessage, kNoField,
                sbe::CreditOpening::targetAccountEncodingOffset(), kPasses),

@@ -1,5 +1,5 @@
-// The trailing record with which a gateway puts a credit, a debit or a collection under the rule of
-// two operators: docs/matching.md, "A second operator".
+// The trailing record with which a gateway puts a command under the rule of two operators:
+// docs/matching.md, "A second operator".
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,9 @@ struct OperatorStamp {
   std::int64_t threshold = 0;      // the most that one operator may move alone in a UTC day
   // A cryptographic hash of the command's fields. The engine's own hashes can be made to collide.
   std::uint64_t action = 0;
+  // Since rules 10, the hash's other half. Two actions with the same 64 bits take minutes to find.
+  std::uint64_t action_high = 0;
 };
-static_assert(sizeof(OperatorStamp) == 24);
+static_assert(sizeof(OperatorStamp) == 32);
 
 }  // namespace lockstep

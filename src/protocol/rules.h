@@ -136,5 +136,7 @@ inline constexpr std::uint32_t kRulesOfRepeatableImports = 10;
 inline constexpr std::uint32_t kRulesOfHeldGains = 10;
 // A shortfall restricts a customer, who keeps stops and can reduce positions, until it is paid.
 inline constexpr std::uint32_t kRulesOfRestrictions = 10;
+// ApproveAction, and a stamp's hash has 128 bits.
+inline constexpr std::uint32_t kRulesOfApprovedActions = 10;
 
 }  // namespace lockstep

@@ -238,6 +238,9 @@ std::string CustodyGenerator::RandomOpening() {
   if (random_.Chance(25)) {
     return LineOf({"approve_opening", plan, RandomStamp()});
   }
+  if (random_.Chance(15)) {
+    return LineOf({"approve_action", RandomStamp()});
+  }
   if (random_.Chance(3)) {  // rare, because the account's undated deposits are then refused
     return LineOf({"set_deposit_cutoff",
                    {"target", RandomAccount()},
@@ -256,7 +259,8 @@ std::string CustodyGenerator::RandomStamp() {
   return random_.Chance(70) ? ""
                             : LineOf({{"operator", random_.Between(1, 2)},
                                       {"threshold", random_.Pick<int>({0, 100, 10'000})},
-                                      {"action", random_.Pick<int>({1, 2, 4'097})}});
+                                      {"action", random_.Pick<int>({1, 2, 4'097})},
+                                      {"action_high", random_.Pick<int>({0, 1, 1, 1, 2})}});
 }
 
 std::string CustodyGenerator::RandomAddress(std::int64_t choices) {

@@ -50,6 +50,8 @@ Reason Custody::Execute(Command command) {
       return TransferInternally(command);
     case sbe::CollectFunds::SBE_TEMPLATE_ID:
       return Collect(command);
+    case sbe::ApproveAction::SBE_TEMPLATE_ID:
+      return ApproveAction(command);
     case sbe::ApproveOpening::SBE_TEMPLATE_ID:
       return ApproveOpening(command);
     case sbe::CreditOpening::SBE_TEMPLATE_ID:
@@ -114,7 +116,9 @@ Custody::Rows Custody::CountRows() const {
     }
   }
   rows.totals = totals.size() + state_.moved_alone.size();
-  rows.receipts += state_.proposals.size();
+  for (const auto& [place, proposal] : state_.proposals) {
+    rows.receipts += proposal.high == 0 ? 1 : 2;
+  }
   rows.receipts += state_.opening_plans.size() + state_.openings.size() + state_.cutoffs.size();
   return rows;
 }

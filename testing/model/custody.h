@@ -136,6 +136,7 @@ class Custody {
   void ReportFund(const Fund& fund);
   [[nodiscard]] Reason Collect(Command command);
   [[nodiscard]] Reason ClosePositions();
+  [[nodiscard]] Reason ApproveAction(Command command);
 
   [[nodiscard]] Reason ApproveOpening(Command command);
   [[nodiscard]] Reason CreditOpening(Command command);

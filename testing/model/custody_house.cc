@@ -83,19 +83,29 @@ Reason Custody::AdmitOperator(std::span<const std::byte> command, int data_field
     state_.moved_alone[{stamp.main_account, asset}] = {today, Narrow(total)};
     return NONE;
   }
+  const std::uint64_t high = engine_.rules_ < 10 ? 0 : stamp.action_high;
   const auto place = state_.proposals.find(stamp.action % 4'096);
-  if (place == state_.proposals.end()) {
-    if (CountRows().receipts >= 64 * PoolOfAccounts()) {
-      return EXCHANGE_FULL;
-    }
-  } else if (const CustodyState::Proposal& first = place->second; first.action == stamp.action &&
-                                                                  first.by != stamp.main_account &&
-                                                                  first.day + 1 >= today) {
+  const bool is_taken = place != state_.proposals.end();
+  const CustodyState::Proposal first = is_taken ? place->second : CustodyState::Proposal{};
+  const unsigned new_rows = (is_taken ? 0U : 1U) + (first.high == 0 && high != 0 ? 1U : 0U);
+  if (new_rows != 0 && CountRows().receipts + new_rows > 64 * PoolOfAccounts()) {
+    return EXCHANGE_FULL;
+  }
+  if (is_taken && first.action == stamp.action && first.high == high &&
+      first.by != stamp.main_account && first.day + 1 >= today) {
     state_.proposals.erase(place);
     return NONE;
   }
-  state_.proposals[stamp.action % 4'096] = {stamp.action, stamp.main_account, today};
+  state_.proposals[stamp.action % 4'096] = {stamp.action, stamp.main_account, today, high};
   return NEEDS_OTHER_APPROVER;
+}
+
+Reason Custody::ApproveAction(Command command) {
+  const Reason reason = engine_.rules_ < 10 ? UNKNOWN_COMMAND : AdmitOperator(command, 0, 0, 1);
+  if (reason == NONE) {
+    engine_.events_.OpeningReport(sbe::OpeningFact::APPROVED, 0, 0, 0);
+  }
+  return reason;
 }
 
 Reason Custody::Collect(Command command) {

@@ -37,6 +37,7 @@ struct CustodyState {
     std::uint64_t action = 0;
     std::uint64_t by = 0;
     std::int64_t day = 0;
+    std::uint64_t high = 0;  // of the action's hash
   };
   struct Expiring {
     std::uint64_t id = 0;

@@ -143,6 +143,7 @@ std::map<std::string, std::vector<Reason>> CustodyReasons() {
   table[TemplateKey<sbe::ClosePositions>()] = {UNKNOWN_ACCOUNT, UNKNOWN_COMMAND};
   table[TemplateKey<sbe::ApproveOpening>()] = {NEEDS_OTHER_APPROVER, EXCHANGE_FULL,
                                                UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ApproveAction>()] = {NEEDS_OTHER_APPROVER, EXCHANGE_FULL, UNKNOWN_COMMAND};
   table[TemplateKey<sbe::CreditOpening>()] = {
       INVALID_DEFINITION, NEEDS_OTHER_APPROVER, PAYMENT_ID_REUSED, UNKNOWN_ACCOUNT,
       UNKNOWN_ASSET,      INVALID_AMOUNT,       EXCHANGE_FULL,     UNKNOWN_COMMAND};

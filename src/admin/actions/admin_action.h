@@ -63,6 +63,9 @@ struct AdminAction {
   std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_response;
   // Optional: returns an error for a step's outcome, instead of the usual one or of a success.
   std::function<std::optional<ApiError>(const StepOutcome& outcome)> explain;
+  // The first step is an ApproveAction, and the others wait for its success. The functions above
+  // do not see its outcome.
+  bool begins_with_approval = false;
   bool tolerates_rejects = false;  // write_response is called all the same, and reports them
 };
 

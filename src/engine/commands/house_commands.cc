@@ -12,6 +12,8 @@
 #include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"
+#include "lockstep_sbe/OpeningFact.h"
+#include "lockstep_sbe/OpeningReport.h"
 #include "lockstep_sbe/PositionsClosed.h"
 #include "lockstep_sbe/TradingStatus.h"
 
@@ -150,6 +152,19 @@ bool HouseCommands::Close(AccountSlot account, SymbolSlot contract, PositionSide
   current_.parties = {account, contract, state_.orders.pairs.Find(account, contract)};
   reporter_.Unsolicited([&] { perpetuals_.orders().NewOrder(order); });
   return held() != 0;
+}
+
+RejectReason HouseCommands::ApproveAction(std::span<const std::byte> command) {
+  if (const RejectReason reason = AdmitOperatorAction(state_, command, 0, 1);
+      reason != RejectReason::NONE) {
+    return reason;
+  }
+  auto event = events_.Begin<sbe::OpeningReport>(current_.context.account, 0, 0);
+  events_.FillReply(event, 0, true);
+  event.targetAccount(0).amount(0).asset(0);
+  event.fact(sbe::OpeningFact::APPROVED).reserved8(0).reserved16(0);
+  events_.Commit(event);
+  return RejectReason::NONE;
 }
 
 RejectReason HouseCommands::ClosePositions() {

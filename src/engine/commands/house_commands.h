@@ -1,4 +1,4 @@
-// The operator's own money, and the closing of a customer's positions.
+// The operator's own money, the closing of a customer's positions, and approvals by two operators.
 #pragma once
 
 #include <cstddef>
@@ -19,6 +19,7 @@ class HouseCommands : public PaymentHandler {
 
   RejectReason CollectFunds(std::span<const std::byte> command);
   RejectReason ClosePositions();
+  RejectReason ApproveAction(std::span<const std::byte> command);
   // Writes a HouseFunds row for each fee account and insurance fund.
   [[nodiscard]] QuerySummary QueryFunds() const;
 

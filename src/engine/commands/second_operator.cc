@@ -32,19 +32,32 @@ RejectReason AdmitOperatorAction(EngineState& state, std::span<const std::byte> 
     return RejectReason::NONE;
   }
 
-  const TableKey proposal_key = ProposalKey(stamp.action);
-  const Receipt* const proposal = custody.receipts.Find(proposal_key);
-  if (proposal == nullptr && !custody.receipts.HasRoom(accounts)) {
+  auto& receipts = custody.receipts;
+  const TableKey key = ProposalKey(stamp.action);
+  const TableKey high_key = ProposalHighKey(stamp.action);
+  const Receipt* const proposal = receipts.Find(key);
+  const Receipt* const high_row = receipts.Find(high_key);
+  const std::uint64_t high = state.rules() < kRulesOfApprovedActions ? 0 : stamp.action_high;
+  const std::uint32_t new_rows =
+      (proposal == nullptr ? 1U : 0U) + (high_row == nullptr && high != 0 ? 1U : 0U);
+  if (new_rows != 0 && !receipts.HasRoom(accounts, new_rows)) {
     return RejectReason::EXCHANGE_FULL;
   }
-  if (proposal != nullptr && proposal->result != stamp.main_account &&
-      (proposal->content == Mix(stamp.action, today) ||
-       proposal->content == Mix(stamp.action, today - 1))) {
-    custody.receipts.Erase(proposal_key);
+  const bool is_seconded = proposal != nullptr && proposal->result != stamp.main_account &&
+                           (proposal->content == Mix(stamp.action, today) ||
+                            proposal->content == Mix(stamp.action, today - 1)) &&
+                           high == (high_row == nullptr ? 0 : high_row->result);
+  if (high_row != nullptr) {
+    receipts.Erase(high_key);
+  }
+  if (is_seconded) {
+    receipts.Erase(key);
     return RejectReason::NONE;
   }
-  custody.receipts.Put(proposal_key,
-                       {.result = stamp.main_account, .content = Mix(stamp.action, today)});
+  receipts.Put(key, {.result = stamp.main_account, .content = Mix(stamp.action, today)});
+  if (high != 0) {
+    receipts.Put(high_key, {.result = high, .content = 0});
+  }
   return RejectReason::NEEDS_OTHER_APPROVER;
 }
 

@@ -77,6 +77,10 @@ struct ExpiringPayment {
   constexpr std::uint64_t kPlaces = 4'096;
   return {0, 2, action % kPlaces};
 }
+// A second row for a proposal whose hash has 128 bits: the result is their upper half.
+[[nodiscard]] constexpr TableKey ProposalHighKey(std::uint64_t action) {
+  return {0, 4, ProposalKey(action)[2]};
+}
 // The spelling of an address that these rules compare.
 [[nodiscard]] PaymentAddress ComparedAddress(const PaymentAddress& address, std::uint32_t rules);
 // Hashes the account, asset, address, and the amount with its fee.

@@ -85,6 +85,7 @@ class ParameterReader {
   void Forbid(std::string_view name);
   // Accepts the parameter without using it.
   void Ignore(std::string_view name);
+  [[nodiscard]] const Parameters& parameters() const { return parameters_; }
   // Accepts all unread parameters.
   void IgnoreOthers();
   // Fails with kUnreadParameters if a parameter has not been read; for futures, with kNotRequired.

@@ -11,6 +11,7 @@
 #include "gateway/sbe/session.h"
 #include "gateway/shares/customer_share.h"
 #include "gateway/shares/demand.h"
+#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/CommandHeader.h"
@@ -42,6 +43,21 @@ bool AdjustsBalance(std::uint16_t template_id) {
          template_id == sbe::Withdraw::sbeTemplateId();
 }
 
+// A new admin command is not harmless until it is listed here.
+bool IsHarmless(std::span<const std::byte> command) {
+  switch (ReadMessageHeader(command).template_id) {
+    case sbe::CreateAsset::sbeTemplateId():
+    case sbe::CreateSymbol::sbeTemplateId():
+    case sbe::CreateAccount::sbeTemplateId():
+    case sbe::SetSymbolStatus::sbeTemplateId():
+      return true;
+    case sbe::SetAccountStatus::sbeTemplateId():
+      return Decode<sbe::SetAccountStatus>(command).statusRaw() == sbe::AccountStatus::DISABLED;
+    default:
+      return false;
+  }
+}
+
 // Returns an empty text if a key with these permissions may send the command. Completes a transfer.
 std::string_view WhyDenied(std::span<std::byte> command, AccountId account,
                            std::uint32_t permissions, const SessionServices& services) {
@@ -55,6 +71,12 @@ std::string_view WhyDenied(std::span<std::byte> command, AccountId account,
     // The narrower roles work only in the admin API, which completes their actions.
     if (!OperatorMaySend(command, permissions & kPermissionAdmin)) {
       return "this key lacks the ADMIN permission";
+    }
+    if ((permissions & kPermissionRelay) != 0) {
+      return {};
+    }
+    if (services.limits.separates_duties && !IsHarmless(command)) {
+      return "this command may need a second operator: use the admin API";
     }
     return services.limits.adjustments_need_admin_api && AdjustsBalance(template_id)
                ? "credits and debits may need a second operator: use the admin API"

@@ -178,6 +178,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"operators", "second_operator_above",
        setting::Parsed(config.second_operator.thresholds, &SecondOperatorRule::Parse,
                        "a string such as \"USDT=10000, BTC=0.1\"")},
+      {"operators", "separate_duties", setting::Flag(config.second_operator.separates_duties)},
       {"operators", "finance_collects_alone",
        setting::Flag(config.second_operator.finance_collects_alone)},
       {"fix", "orders", setting::Text(config.fix.order_address)},

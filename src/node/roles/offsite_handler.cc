@@ -41,9 +41,10 @@ void OffsiteHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
     return actions_.Show("REPORT_STORE", request, *responder,
                          [&](ParameterReader& reader) { OnStoreReport(reader, responder); });
   }
-  actions_.Run("WAIVE_OFFSITE", request, responder, [this](ParameterReader& /*reader*/) {
-    return [this](AuditedActions::Finish finish) { Waive(std::move(finish)); };
-  });
+  actions_.Run("WAIVE_OFFSITE", MovesValue::kNever, request, responder,
+               [this](ParameterReader& /*reader*/) {
+                 return [this](AuditedActions::Finish finish) { Waive(std::move(finish)); };
+               });
 }
 
 // `finish` is always moved, because only the loop may destroy its responder.

@@ -48,9 +48,10 @@ class NodeKeys {
   NodeKeys& operator=(const NodeKeys&) = delete;
 
   [[nodiscard]] const KeyStore& store() const { return *revoked_; }
-  // An ADMIN key from this node's own file.
+  // An ADMIN key from this node's own file, if possible one with RELAY.
   [[nodiscard]] std::optional<NamedKey> OperatorKey() const {
-    return local_->FindWith(kPermissionAdmin);
+    const auto relay = local_->FindWith(kPermissionAdmin | kPermissionRelay);
+    return relay ? relay : local_->FindWith(kPermissionAdmin);
   }
   [[nodiscard]] RevokedKeys& revoked() { return *revoked_; }
   // See KeyHold::Begin. Does nothing if there are only local keys.

@@ -95,10 +95,11 @@ constexpr std::array<TrailerField, 3> kFuturesFees = {
      {.key = "futures_maker_fee", .offset = offsetof(FuturesFees, maker_ppm), .bytes = 8},
      {.key = "futures_taker_fee", .offset = offsetof(FuturesFees, taker_ppm), .bytes = 8}}};
 
-constexpr std::array<TrailerField, 3> kStamp = {
+constexpr std::array<TrailerField, 4> kStamp = {
     {{.key = "operator", .offset = offsetof(OperatorStamp, main_account), .bytes = 8},
      {.key = "threshold", .offset = offsetof(OperatorStamp, threshold), .bytes = 8},
-     {.key = "action", .offset = offsetof(OperatorStamp, action), .bytes = 8}}};
+     {.key = "action", .offset = offsetof(OperatorStamp, action), .bytes = 8},
+     {.key = "action_high", .offset = offsetof(OperatorStamp, action_high), .bytes = 8}}};
 
 // Large enough for any trailing record.
 using Trailer = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(DefinitionTrailer))>;
@@ -113,7 +114,7 @@ bool MayHaveStamp(const MessageText& message) {
          id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId() ||
          id == sbe::CreditExactDeposit::sbeTemplateId() ||
          id == sbe::ReverseDeposit::sbeTemplateId() || id == sbe::TimelineStep::sbeTemplateId() ||
-         id == sbe::ApproveOpening::sbeTemplateId();
+         id == sbe::ApproveOpening::sbeTemplateId() || id == sbe::ApproveAction::sbeTemplateId();
 }
 
 std::span<const TrailerField> TrailerFields(const MessageText& message) {

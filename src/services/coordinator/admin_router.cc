@@ -14,6 +14,7 @@
 #include "admin/actions/action_commands.h"
 #include "admin/actions/admin_error.h"
 #include "admin/actions/admin_requests.h"
+#include "admin/actions/second_operator_rule.h"
 #include "admin/api/admin_endpoint.h"
 #include "admin/audited_actions.h"
 #include "auth/permission_names.h"
@@ -208,7 +209,7 @@ void AdminRouter::Handle(const HttpRequest& request, std::string_view path,
   }
   if (endpoint->scope == AdminScope::kEverywhere &&
       !(IsAboutMarket(path) && parameters.Has("symbol"))) {
-    Queue(*endpoint, request, responder);
+    Queue(*endpoint, request, parameters, responder);
   } else {
     Forward(*endpoint, request, parameters, responder);
   }
@@ -234,7 +235,7 @@ void AdminRouter::Forward(const AdminEndpoint& endpoint, const HttpRequest& requ
 }
 
 void AdminRouter::Queue(const AdminEndpoint& endpoint, const HttpRequest& request,
-                        const std::shared_ptr<HttpResponder>& responder) {
+                        Parameters& parameters, const std::shared_ptr<HttpResponder>& responder) {
   const auto prepare = [&](ParameterReader& reader) -> AuditedActions::Task {
     const auto sender =
         SenderOf(Authorization(deps_.keys, deps_.clock), endpoint.id, request, reader);
@@ -252,7 +253,11 @@ void AdminRouter::Queue(const AdminEndpoint& endpoint, const HttpRequest& reques
       });
     };
   };
-  deps_.actions.Run(endpoint.action, request, responder, prepare, endpoint.roles);
+  const ReferenceData no_reference;
+  ParameterReader unchecked(parameters, no_reference);
+  const MovesValue moves_value =
+      OnlyStops(endpoint.id, unchecked, no_reference) ? MovesValue::kNever : endpoint.moves_value;
+  deps_.actions.Run(endpoint.action, moves_value, request, responder, prepare, endpoint.roles);
 }
 
 void AdminRouter::ShowActions(const HttpRequest& request,

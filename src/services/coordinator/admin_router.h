@@ -57,7 +57,7 @@ class AdminRouter {
  private:
   void Forward(const AdminEndpoint& endpoint, const HttpRequest& request, Parameters& parameters,
                const std::shared_ptr<HttpResponder>& responder);
-  void Queue(const AdminEndpoint& endpoint, const HttpRequest& request,
+  void Queue(const AdminEndpoint& endpoint, const HttpRequest& request, Parameters& parameters,
              const std::shared_ptr<HttpResponder>& responder);
 
   const Dependencies deps_;

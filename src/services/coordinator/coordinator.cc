@@ -100,7 +100,8 @@ class Coordinator::Impl final : public HttpHandler {
                   .keys = deps.keys,
                   .audit = deps.audit,
                   .loop = deps.loop,
-                  .endpoint = kEndpoint}),
+                  .endpoint = kEndpoint,
+                  .separates_duties = [this] { return SeparatesDuties(); }}),
         debtors_(deps.loop, operator_calls_, action_driver_),
         router_({.clock = deps.clock,
                  .keys = deps.keys,
@@ -113,8 +114,12 @@ class Coordinator::Impl final : public HttpHandler {
                  .auth_service = deps.auth_service}),
         audit_(deps.audit),
         loop_(deps.loop),
-        clock_(deps.clock) {
-    loop_.Every(std::chrono::seconds(1), [this] { AllowAuditArchives(); });
+        clock_(deps.clock),
+        keys_(deps.keys) {
+    loop_.Every(std::chrono::seconds(1), [this] {
+      AllowAuditArchives();
+      SeparatesDuties();
+    });
   }
 
   Status Start() { return keeper_.Start(); }
@@ -204,6 +209,12 @@ class Coordinator::Impl final : public HttpHandler {
     Drive();
   }
 
+  // Stays true, so that an operator cannot lift the rule by revoking the Coordinator's key.
+  bool SeparatesDuties() {
+    has_relayed_ = has_relayed_ || operator_calls_.HasRelayRole(keys_);
+    return has_relayed_;
+  }
+
   // Waits for the end of an upgrade, because earlier releases cannot open an archived log.
   void AllowAuditArchives() {
     const auto is_upgraded = [&latest = witness_.latest()](const PartitionCluster& cluster) {
@@ -260,24 +271,31 @@ class Coordinator::Impl final : public HttpHandler {
   }
 
   // ---- map changes ----
+  // The relay credits whatever a cluster of the map says that it has sent, and customers' orders go
+  // where the map points. So a change that replaces an entry can move value.
 
   void HandleCluster(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPut) {
-      actions_.Run("SET_CLUSTER", request, responder, [this](ParameterReader& reader) {
-        const PartitionCluster cluster = ReadCluster(reader);
-        return CheckedChange(
-            [this, cluster](const OnChecked& done) { survey_.AskNewNodes(cluster, done); },
-            [cluster](PartitionMap& map) { return SetCluster(map, cluster); });
-      });
+      actions_.Run(
+          "SET_CLUSTER", MovesValue::kUncounted, request, responder,
+          [this](ParameterReader& reader) {
+            const PartitionCluster cluster = ReadCluster(reader);
+            return CheckedChange(
+                [this, cluster](const OnChecked& done) { survey_.AskNewNodes(cluster, done); },
+                [cluster](PartitionMap& map) { return SetCluster(map, cluster); });
+          });
     } else if (request.method() == HttpMethod::kDelete) {
-      actions_.Run("REMOVE_CLUSTER", request, responder, [this](ParameterReader& reader) {
-        const std::string name(reader.Mandatory("cluster"));
-        const auto remove = [name](PartitionMap& map) { return RemoveCluster(map, name); };
-        return reader.Boolean("abandon").value_or(false)
-                   ? ChangeTask(remove)
-                   : CheckedChange([this, name](const OnChecked& done) { CheckEmpty(name, done); },
-                                   remove);
-      });
+      actions_.Run(
+          "REMOVE_CLUSTER", MovesValue::kUncounted, request, responder,
+          [this](ParameterReader& reader) {
+            const std::string name(reader.Mandatory("cluster"));
+            const auto remove = [name](PartitionMap& map) { return RemoveCluster(map, name); };
+            return reader.Boolean("abandon").value_or(false)
+                       ? ChangeTask(remove)
+                       : CheckedChange(
+                             [this, name](const OnChecked& done) { CheckEmpty(name, done); },
+                             remove);
+          });
     } else {
       AuditedActions::Reject(*responder, MakeRouteError("PUT, DELETE"));
     }
@@ -300,17 +318,18 @@ class Coordinator::Impl final : public HttpHandler {
   void HandlePlacement(const HttpRequest& request,
                        const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPut) {
-      actions_.Run("PLACE_SYMBOL", request, responder, [this](ParameterReader& reader) {
-        return ChangeTask([symbol = ReadPlacement(reader)](PartitionMap& map) {
-          return PlaceSymbol(map, symbol);
-        });
-      });
+      actions_.Run("PLACE_SYMBOL", MovesValue::kNever, request, responder,
+                   [this](ParameterReader& reader) {
+                     return ChangeTask([symbol = ReadPlacement(reader)](PartitionMap& map) {
+                       return PlaceSymbol(map, symbol);
+                     });
+                   });
     } else if (request.method() == HttpMethod::kDelete) {
-      actions_.Run("REMOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
-        return ChangeTask([name = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
-          return RemoveSymbol(map, name);
-        });
-      });
+      actions_.Run("REMOVE_SYMBOL", MovesValue::kUncounted, request, responder,
+                   [this](ParameterReader& reader) {
+                     return ChangeTask([name = std::string(reader.Mandatory("symbol"))](
+                                           PartitionMap& map) { return RemoveSymbol(map, name); });
+                   });
     } else {
       AuditedActions::Reject(*responder, MakeRouteError("PUT, DELETE"));
     }
@@ -320,12 +339,14 @@ class Coordinator::Impl final : public HttpHandler {
     if (request.method() != HttpMethod::kPut) {
       return AuditedActions::Reject(*responder, MakeRouteError("PUT"));
     }
-    actions_.Run("SET_OWNER", request, responder, [this](ParameterReader& reader) {
-      const std::string symbol(reader.Mandatory("symbol"));
-      const std::string cluster(reader.Mandatory("cluster"));
-      const auto number = static_cast<std::uint64_t>(reader.MandatoryInteger("migration"));
-      return ChangeTask([=](PartitionMap& map) { return SetOwner(map, symbol, cluster, number); });
-    });
+    actions_.Run(
+        "SET_OWNER", MovesValue::kUncounted, request, responder, [this](ParameterReader& reader) {
+          const std::string symbol(reader.Mandatory("symbol"));
+          const std::string cluster(reader.Mandatory("cluster"));
+          const auto number = static_cast<std::uint64_t>(reader.MandatoryInteger("migration"));
+          return ChangeTask(
+              [=](PartitionMap& map) { return SetOwner(map, symbol, cluster, number); });
+        });
   }
 
   void HandleCustodyCluster(const HttpRequest& request,
@@ -333,28 +354,33 @@ class Coordinator::Impl final : public HttpHandler {
     if (request.method() != HttpMethod::kPut) {
       return AuditedActions::Reject(*responder, MakeRouteError("PUT"));
     }
-    actions_.Run("SET_CUSTODY_CLUSTER", request, responder, [this](ParameterReader& reader) {
-      return ChangeTask([name = std::string(reader.Mandatory("cluster"))](PartitionMap& map) {
-        return SetCustodyCluster(map, name);
-      });
-    });
+    actions_.Run(
+        "SET_CUSTODY_CLUSTER", MovesValue::kUncounted, request, responder,
+        [this](ParameterReader& reader) {
+          return ChangeTask([name = std::string(reader.Mandatory("cluster"))](PartitionMap& map) {
+            return SetCustodyCluster(map, name);
+          });
+        });
   }
 
   void HandleMigration(const HttpRequest& request,
                        const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPost) {
-      actions_.Run("MOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
-        return ChangeTask([symbol = std::string(reader.Mandatory("symbol")),
-                           to = std::string(reader.Mandatory("to"))](PartitionMap& map) {
-          return BeginMigration(map, symbol, to);
-        });
-      });
+      actions_.Run(
+          "MOVE_SYMBOL", MovesValue::kNever, request, responder, [this](ParameterReader& reader) {
+            return ChangeTask([symbol = std::string(reader.Mandatory("symbol")),
+                               to = std::string(reader.Mandatory("to"))](PartitionMap& map) {
+              return BeginMigration(map, symbol, to);
+            });
+          });
     } else if (request.method() == HttpMethod::kDelete) {
-      actions_.Run("CALL_OFF_MOVE", request, responder, [this](ParameterReader& reader) {
-        return ChangeTask([symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
-          return AbortMigration(map, symbol, "cancelled by an operator");
-        });
-      });
+      actions_.Run("CALL_OFF_MOVE", MovesValue::kNever, request, responder,
+                   [this](ParameterReader& reader) {
+                     return ChangeTask(
+                         [symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
+                           return AbortMigration(map, symbol, "cancelled by an operator");
+                         });
+                   });
     } else {
       AuditedActions::Reject(*responder, MakeRouteError("POST, DELETE"));
     }
@@ -396,11 +422,12 @@ class Coordinator::Impl final : public HttpHandler {
     } else if (request.method() == HttpMethod::kGet && path == kNodeOperator) {
       router_.ShowOperator(request, *responder);
     } else if (request.method() == HttpMethod::kPost && path == kNodeMarkets) {
-      actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
-        const PlacedSymbol symbol = ReadPlacement(reader);
-        reader.IgnoreOthers();
-        return AfterSurvey(ListingTask(symbol, ToNodeRequest(request, path)));
-      });
+      actions_.Run("LIST_SYMBOL", MovesValue::kNever, request, responder,
+                   [&](ParameterReader& reader) {
+                     const PlacedSymbol symbol = ReadPlacement(reader);
+                     reader.IgnoreOthers();
+                     return AfterSurvey(ListingTask(symbol, ToNodeRequest(request, path)));
+                   });
     } else {
       router_.Handle(request, path, responder);
     }
@@ -448,6 +475,8 @@ class Coordinator::Impl final : public HttpHandler {
   AuditLog& audit_;
   IoThread& loop_;
   const Clock& clock_;
+  const KeyStore& keys_;
+  bool has_relayed_ = false;  // the key has had RELAY
   bool is_surveyed_ = false;  // the nodes have been asked for their maps once
 };
 

@@ -73,6 +73,12 @@ OperatorCalls::OperatorCalls(const Clock& clock, ClusterCalls& calls, ClusterRec
       key_(EnvironmentKeyOr(std::move(key))),
       hold_(hold) {}
 
+bool OperatorCalls::HasRelayRole(const KeyStore& keys) const {
+  const auto key = MaySend() ? key_() : std::nullopt;
+  const auto record = key ? keys.Find(key->api_key) : nullptr;
+  return record != nullptr && (record->permissions & kPermissionRelay) != 0;
+}
+
 void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::string_view path,
                          RestParameters parameters, Text done, const Text& failed) {
   const auto fail_if_waiting = [this, cluster, failed] {

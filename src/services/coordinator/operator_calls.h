@@ -15,6 +15,7 @@
 
 #include "auth/embedded_key_store.h"
 #include "auth/key_hold.h"
+#include "auth/key_store.h"
 #include "base/clock.h"
 #include "client/rest/rest_request.h"
 #include "net/client/http_client.h"
@@ -37,6 +38,9 @@ class OperatorCalls {
   // Returns false if there will never be a key.
   [[nodiscard]] bool MaySend() const { return key_ != nullptr; }
   [[nodiscard]] bool HasKey() const { return MaySend() && key_().has_value(); }
+  // Whether the key has RELAY. The clusters then ask it for no second operator, so the Coordinator
+  // must ask for one itself.
+  [[nodiscard]] bool HasRelayRole(const KeyStore& keys) const;
 
   // Send calls `done` with the body of a 200 response, and otherwise `failed` with the reason.
   // It is for relaying money, so it also fails while the cluster waits to be reconciled.
