@@ -8,7 +8,8 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "testing" / "clients"))
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / folder) for folder in ("testing/clients", "testing/deploy", "examples/custody")]
 from clusters import Clusters  # noqa: E402
 from custody import NO_RATE_LIMITS  # noqa: E402
 from order_flow import OrderFlow  # noqa: E402
