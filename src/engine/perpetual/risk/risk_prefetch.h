@@ -16,6 +16,7 @@ namespace lockstep {
 inline void PrefetchWallet(const FuturesState& state, std::uint32_t account) {
   PrefetchLine(&state.Account(account));
   state.check_queue.Prefetch(account);
+  state.unsettled.PrefetchIndex(account);
 }
 
 // Step 2. Returns the slot of the first position.
@@ -28,6 +29,7 @@ inline std::uint32_t PrefetchContractAccount(const FuturesState& state, std::uin
   return 2 * slot;
 }
 inline std::uint32_t PrefetchPositions(const FuturesState& state, std::uint32_t account) {
+  state.unsettled.PrefetchRow(account);
   return PrefetchContractAccount(state, state.Account(account).first_contract_account);
 }
 

@@ -75,24 +75,25 @@ void UnsettledTrades::Append(const Row& row) {
   digest_ += DigestOfRow(added);
 }
 
-void UnsettledTrades::Settle(
-    const std::function<std::optional<std::int64_t>(const Row&)>& carry_of) {
-  const std::span<Row> all(rows_ + 1, count_);
-  for (const Row& row : all) {
+void UnsettledTrades::BeginSettlement() {
+  for (const Row& row : rows()) {
     newest_[IndexOf(row.account)] = 0;
     carried_[row.contract] = {};
   }
-  for (Row& row : all) {
-    if (const std::optional<std::int64_t> carried = carry_of(row)) {
-      row.gain = 0;
-      row.early = 0;
-      row.carried = *carried;
-      Carried& sums = carried_[row.contract];
-      sums.gains += std::max<std::int64_t>(0, row.carried);
-      sums.losses -= std::min<std::int64_t>(0, row.carried);
-      sums.is_settled = true;
-    }
-  }
+}
+
+void UnsettledTrades::Carry(Row& row, std::int64_t carried) {
+  row.gain = 0;
+  row.early = 0;
+  row.carried = carried;
+  Carried& sums = carried_[row.contract];
+  sums.gains += std::max<std::int64_t>(0, carried);
+  sums.losses -= std::min<std::int64_t>(0, carried);
+  sums.is_settled = true;
+}
+
+void UnsettledTrades::EndSettlement() {
+  const std::span<const Row> all = rows();
   Reset();
   for (Row row : all) {
     const Carried& sums = carried_[row.contract];

@@ -8,12 +8,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 
 #include "base/int128.h"
 #include "engine/memory/arena.h"
+#include "engine/memory/prefetch.h"
 
 namespace lockstep {
 
@@ -66,6 +66,13 @@ class UnsettledTrades {
     }
     return row;
   }
+  // Two steps: call the second once the first one's line has arrived.
+  void PrefetchIndex(std::uint32_t account) const { PrefetchLine(&newest_[IndexOf(account)]); }
+  void PrefetchRow(std::uint32_t account) const {
+    const Row& row = rows_[newest_[IndexOf(account)]];
+    PrefetchLine(&row.gain);
+    PrefetchLine(&row.is_isolated);
+  }
   // Calls visit(row) for each of the account's rows, newest first.
   template <class Visit>
   void ForEachOf(std::uint32_t account, Visit&& visit) const {
@@ -82,7 +89,16 @@ class UnsettledTrades {
   void Append(const Row& row);
   // Ends the rows for which `carry_of` returns 0, and leaves those alone for which it returns nothing.
   // The others keep that amount, but no contract carries more gains than losses.
-  void Settle(const std::function<std::optional<std::int64_t>(const Row&)>& carry_of);
+  template <class CarryOf>
+  void Settle(const CarryOf& carry_of) {
+    BeginSettlement();
+    for (Row& row : std::span(rows_ + 1, count_)) {
+      if (const std::optional<std::int64_t> carried = carry_of(row)) {
+        Carry(row, *carried);
+      }
+    }
+    EndSettlement();
+  }
 
  private:
   struct Carried {
@@ -90,6 +106,10 @@ class UnsettledTrades {
     Int128 losses;
     bool is_settled;
   };
+
+  void BeginSettlement();
+  void Carry(Row& row, std::int64_t carried);
+  void EndSettlement();
 
   // The insurance funds, whose numbers have the top bit set, follow the accounts.
   [[nodiscard]] std::size_t IndexOf(std::uint32_t account) const {
