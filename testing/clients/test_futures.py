@@ -178,5 +178,6 @@ async def test_a_takeover_and_a_deleveraging_are_forced_orders(market):
 
     wait_until(lambda: listed(market.maker))
     assert listed(market.taker) == listed(market.taker, autoCloseType="LIQUIDATION") == [("autoclose-", "SELL", 0.1, 58_830)]
-    assert listed(market.maker) == listed(market.maker, autoCloseType="ADL") == [("adl_autoclose", "BUY", 0.1, 58_830)]
+    # The fund has received the taker's fee of 3 USDT, and spends it before the maker pays.
+    assert listed(market.maker) == listed(market.maker, autoCloseType="ADL") == [("adl_autoclose", "BUY", 0.1, 58_800)]
     assert listed(market.taker, autoCloseType="ADL") == listed(market.maker, autoCloseType="LIQUIDATION") == []

@@ -16,7 +16,8 @@ struct Subject {
   bool needs_room = false;  // the command is rejected if the account could not get a row
 };
 
-Subject SubjectOf(const CommandContext& context, std::span<const std::byte> command) {
+Subject SubjectOf(const CommandContext& context, std::span<const std::byte> command,
+                  std::uint32_t rules) {
   const auto sender = [&](bool needs_room) {
     return Subject{context.account, context.is_sender_registered, needs_room};
   };
@@ -50,7 +51,9 @@ Subject SubjectOf(const CommandContext& context, std::span<const std::byte> comm
       return target(Decode<sbe::SetContract>(command).fundAccount(), false);
     case sbe::SetAccountStatus::SBE_TEMPLATE_ID: {
       const auto codec = Decode<sbe::SetAccountStatus>(command);
-      return target(codec.targetAccount(), codec.statusRaw() == sbe::AccountStatus::DISABLED);
+      return target(codec.targetAccount(),
+                    codec.statusRaw() == sbe::AccountStatus::DISABLED ||
+                        (rules >= 10 && codec.statusRaw() == sbe::AccountStatus::RESTRICTED));
     }
     default:
       return {};
@@ -86,7 +89,7 @@ bool ModelEngine::FindCapacity(std::size_t slots) {
 }
 
 void ModelEngine::DispatchWithRow(std::span<const std::byte> command) {
-  const Subject subject = SubjectOf(context_, command);
+  const Subject subject = SubjectOf(context_, command, rules_);
   const bool is_holding_change = context_.template_id == sbe::ChangeHolding::SBE_TEMPLATE_ID;
   if (!LacksRow(subject.account, subject.is_registered) ||
       (is_holding_change && futures_.contracts.empty())) {
