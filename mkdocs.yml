@@ -171,6 +171,7 @@ nav:
           - docs/adr/0016-identity-and-the-map-live-in-the-log.md
           - docs/adr/0017-each-member-takes-its-own-snapshots.md
           - docs/adr/0018-events-are-replayed.md
+          - docs/adr/0019-closed-orders-are-written-once.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md
