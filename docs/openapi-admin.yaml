@@ -1,73 +1,70 @@
-# The admin API; docs/admin.md is the user guide. Tests compare this file with src/admin/api/admin_endpoint.cc and with a running exchange.
+# The admin API; docs/admin.md is the user guide. A test compares this file with a running exchange.
+# The paths come from src/admin/api/admin_endpoint.cc: edit that table, and run `LOCKSTEP_WRITE_DOCS=1 ./dev test admin_doc`.
 openapi: 3.1.0
 info:
   title: Lockstep admin API
   version: 0.4.0
-  description: >-
-    Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. The key needs the ADMIN
-    permission, or a role that docs/permissions.md lists for the endpoint. Identical bytes are the same request, and execute only once.
+  description: |
+    Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. Identical bytes are the same request,
+    and execute only once. Each operation has these extensions:
+
+    - `x-roles`: the key needs one of these [roles](permissions.md#operators-api). CUSTODY and RELAY are meant for programs.
+    - `x-moves-value`: `never`; `counted`, if the amount counts toward the operator's threshold of the day; or `uncounted`, if separate duties
+      require [two operators](admin.md#two-operators) or a program. Halts, freezes and cancels never wait.
+    - `x-scope`: where a Coordinator sends the request. `cluster`: to the cluster in that parameter, by default the custody cluster.
+      `custody`: to the custody cluster. `everywhere`: to all clusters. `local`: nowhere. A request about one market goes to that market's cluster instead.
+    - `x-action`: the name in the audit log; null for a read.
 servers:
   - url: http://127.0.0.1:8080
 security:
   - apiKey: []
   - token: []
 paths:
+  # begin generated paths
   /admin/v1/asset:
     post:
-      summary: Create an asset
+      summary: 'Create an asset'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: everywhere
+      x-moves-value: never
+      x-action: CREATE_ASSET
       parameters:
-        - name: asset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: scale
-          in: query
-          description: 'Decimals, 0 to 8. Required without supply and usdPrice, from which it is proposed (docs/scales.md)'
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: supply
-          in: query
-          description: The most that the exchange could ever hold, in whole units
-          schema: {$ref: '#/components/schemas/Estimate'}
-        - name: usdPrice
-          in: query
-          schema: {$ref: '#/components/schemas/Estimate'}
-        - name: stepSize
-          in: query
-          description: The finest step size of the asset's markets
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: assetId
-          in: query
-          schema: {type: integer, format: int64, minimum: 0}
+        - {name: asset, in: query, required: true, schema: {type: string, pattern: '^[A-Z0-9-_.]{1,16}$'}}
+        - {name: scale, in: query, description: 'Decimals. Required without supply and usdPrice, from which it is [proposed](scales.md)', schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: supply, in: query, description: 'The most that the exchange could ever hold, in whole units', schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: usdPrice, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: stepSize, in: query, description: 'The finest step size of the asset''s markets', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: assetId, in: query, schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AssetAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AssetAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/asset/name:
     put:
-      summary: Rename an asset. Its former names stay valid in requests, and no other asset can take them
+      summary: 'Rename an asset. Its former names stay valid in requests, and no other asset can take them'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: everywhere
+      x-moves-value: uncounted
+      x-action: RENAME_ASSET
       parameters:
-        - {name: asset, in: query, required: true, schema: {type: string}}
-        - {name: newName, in: query, required: true, schema: {type: string}}
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: newName, in: query, required: true, schema: {type: string, pattern: '^[A-Z0-9-_.]{1,16}$'}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AssetAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AssetAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -75,119 +72,50 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol:
     post:
-      summary: Create a market
+      summary: 'Create a market'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: never
+      x-action: CREATE_SYMBOL
       parameters:
-        - name: symbol
-          in: query
-          required: true
-          schema: {type: string}
-        - name: baseAsset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: quoteAsset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: price
-          in: query
-          description: A rough price in the quote asset, which the scales must suit
-          schema: {$ref: '#/components/schemas/Estimate'}
-        - name: priceScale
-          in: query
-          description: 'Decimals, 0 to 10. Required without tickSize and price, from which it is proposed (docs/scales.md)'
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: quantityScale
-          in: query
-          description: Required without stepSize and price, from which it is proposed
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: status
-          in: query
-          schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
-        - name: symbolId
-          in: query
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: tickSize
-          in: query
-          description: Prices must be multiples of this. 0 disables a filter
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: minPrice
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxPrice
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: stepSize
-          in: query
-          description: Quantities must be multiples of this
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: minQty
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxQty
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: minNotional
-          in: query
-          description: 'Price times quantity'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxNotional
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: bidMultiplierUp
-          in: query
-          description: A multiplier on the last price
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: bidMultiplierDown
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: askMultiplierUp
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: askMultiplierDown
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxNumOrders
-          in: query
-          description: Maximum open orders per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxNumAlgoOrders
-          in: query
-          description: Maximum open conditional orders per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxNumIcebergOrders
-          in: query
-          description: Maximum open icebergs per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxNumOrderLists
-          in: query
-          description: Maximum open order lists per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxPosition
-          in: query
-          description: Maximum base asset balance per account, including its open buy orders
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: priceRange
-          in: query
-          description: How far one order may move the price, as a fraction of the price. Exceeding this starts an auction
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: makerFee
-          in: query
-          description: A fraction of the traded amount. A negative fee is a rebate
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: takerFee
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
+        - {name: symbol, in: query, required: true, schema: {type: string, pattern: '^[A-Z0-9-_.]{1,16}$'}}
+        - {name: baseAsset, in: query, required: true, schema: {type: string}}
+        - {name: quoteAsset, in: query, required: true, schema: {type: string}}
+        - {name: price, in: query, description: 'A rough price in the quote asset, which the scales must suit', schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: priceScale, in: query, description: 'Decimals, 0 to 10. Required without tickSize and price, from which it is [proposed](scales.md)', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: quantityScale, in: query, description: 'Required without stepSize and price, from which it is proposed', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: status, in: query, schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}}
+        - {name: symbolId, in: query, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: market, in: query, description: 'The kind of market, for a Coordinator''s map', schema: {type: string, enum: [SPOT, PERPETUAL]}}
+        - {name: tickSize, in: query, description: 'Prices must be multiples of this. 0 disables a filter', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: stepSize, in: query, description: 'Quantities must be multiples of this', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minNotional, in: query, description: 'Price times quantity', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierUp, in: query, description: 'A multiplier on the last price', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNumOrders, in: query, description: 'Maximum open orders per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumAlgoOrders, in: query, description: 'Maximum open conditional orders per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumIcebergOrders, in: query, description: 'Maximum open icebergs per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumOrderLists, in: query, description: 'Maximum open order lists per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxPosition, in: query, description: 'Maximum base asset balance per account, including its open buy orders', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: priceRange, in: query, description: 'How far one order may move the price, as a fraction of the price. Exceeding this starts an auction', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: makerFee, in: query, description: 'A fraction of the traded amount, from -1 to 1. A negative fee is a rebate', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: cluster, in: query, description: 'The cluster that receives the request. Required with a Coordinator, and rejected without one', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/SymbolAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/SymbolAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -195,215 +123,200 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol/status:
     put:
-      summary: Set the status of one market, or of all markets
+      summary: 'Set the status of one market, or of all markets'
+      description: 'Roles: ADMIN, RISK. Moves value: no.'
+      x-roles: [ADMIN, RISK]
+      x-scope: everywhere
+      x-moves-value: never
+      x-action: SET_SYMBOL_STATUS
       parameters:
-        - name: symbol
-          in: query
-          schema: {type: string}
-        - name: all
-          in: query
-          description: 'Instead of symbol, selects all markets that are not CLOSED'
-          schema: {type: boolean}
-        - name: from
-          in: query
-          description: 'With all, selects only the markets in this status'
-          schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
-        - name: status
-          in: query
-          required: true
-          schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
+        - {name: symbol, in: query, schema: {type: string}}
+        - {name: all, in: query, description: 'Instead of symbol, selects all markets that are not CLOSED', schema: {type: boolean}}
+        - {name: from, in: query, description: 'With all, selects only the markets in this status', schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}}
+        - {name: status, in: query, required: true, schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/StatusAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/StatusAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol/filters:
     put:
-      summary: Change filters. The other filters and the fees are unchanged
-      parameters:
-        - name: symbol
-          in: query
-          required: true
-          schema: {type: string}
-        - name: tickSize
-          in: query
-          description: Prices must be multiples of this. 0 disables a filter
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: minPrice
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxPrice
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: stepSize
-          in: query
-          description: Quantities must be multiples of this
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: minQty
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxQty
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: minNotional
-          in: query
-          description: 'Price times quantity'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxNotional
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: bidMultiplierUp
-          in: query
-          description: A multiplier on the last price
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: bidMultiplierDown
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: askMultiplierUp
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: askMultiplierDown
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: maxNumOrders
-          in: query
-          description: Maximum open orders per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxNumAlgoOrders
-          in: query
-          description: Maximum open conditional orders per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxNumIcebergOrders
-          in: query
-          description: Maximum open icebergs per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxNumOrderLists
-          in: query
-          description: Maximum open order lists per account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: maxPosition
-          in: query
-          description: Maximum base asset balance per account, including its open buy orders
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: priceRange
-          in: query
-          description: How far one order may move the price, as a fraction of the price. Exceeding this starts an auction
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/SymbolAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/symbol/delisting:
-    put:
-      summary: Close a spot market and cancel all its orders, at once or at an announced time; or revoke that
+      summary: 'Change filters. The other filters and the fees are unchanged'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: SET_SYMBOL_FILTERS
       parameters:
         - {name: symbol, in: query, required: true, schema: {type: string}}
-        - name: delistTime
-          in: query
-          required: true
-          description: A future time in milliseconds, NOW, or NEVER to revoke a delisting
-          schema: {oneOf: [{type: integer, format: int64}, {type: string, enum: [NOW, NEVER]}]}
+        - {name: tickSize, in: query, description: 'Prices must be multiples of this. 0 disables a filter', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: stepSize, in: query, description: 'Quantities must be multiples of this', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minNotional, in: query, description: 'Price times quantity', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierUp, in: query, description: 'A multiplier on the last price', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNumOrders, in: query, description: 'Maximum open orders per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumAlgoOrders, in: query, description: 'Maximum open conditional orders per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumIcebergOrders, in: query, description: 'Maximum open icebergs per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumOrderLists, in: query, description: 'Maximum open order lists per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxPosition, in: query, description: 'Maximum base asset balance per account, including its open buy orders', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: priceRange, in: query, description: 'How far one order may move the price, as a fraction of the price. Exceeding this starts an auction', schema: {$ref: '#/components/schemas/Decimal'}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/SymbolDelistingAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/SymbolAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol/fees:
     put:
-      summary: Change fees. The filters are unchanged
+      summary: 'Change fees. The filters are unchanged'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: SET_SYMBOL_FEES
       parameters:
-        - name: symbol
-          in: query
-          required: true
-          schema: {type: string}
-        - name: makerFee
-          in: query
-          description: A fraction of the traded amount. A negative fee is a rebate
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: takerFee
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
+        - {name: symbol, in: query, required: true, schema: {type: string}}
+        - {name: makerFee, in: query, description: 'A fraction of the traded amount, from -1 to 1. A negative fee is a rebate', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/SymbolAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/SymbolAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/account:
-    post:
-      summary: Create an account
+  /admin/v1/symbol/delisting:
+    put:
+      summary: 'Delist a spot market and cancel all its orders, at once or at an announced time; or revoke that'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: never
+      x-action: SET_SYMBOL_DELISTING
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
+        - {name: symbol, in: query, required: true, schema: {type: string}}
+        - {name: delistTime, in: query, required: true, description: 'A future time in milliseconds, NOW, or NEVER to revoke a delisting', schema: {oneOf: [{type: integer, format: int64}, {type: string, enum: [NOW, NEVER]}]}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AccountAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/SymbolDelistingAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/contract:
+    put:
+      summary: 'Turn a symbol that has no orders into a perpetual contract, or change a contract''s spec'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: SET_CONTRACT
+      parameters:
+        - {name: symbol, in: query, required: true, description: 'Including the suffix, such as BTCUSDT.P', schema: {type: string}}
+        - {name: feeds, in: query, required: true, description: 'Accounts that post prices, with their weights; `own` marks this exchange''s spot market: 1001:1,1002:1,1003:1:own', schema: {type: string}}
+        - {name: tiers, in: query, description: 'Each tier''s notional floor, maximum leverage and maintenance margin rate: 0:125:0.004,50000:100:0.005', schema: {type: string}}
+        - {name: fundAccountId, in: query, description: 'The id of a new account. Required for a new contract, and rejected for an existing one', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: firstMark, in: query, description: 'Required for a new contract, and rejected for an existing one', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: fundingHours, in: query, schema: {type: integer, minimum: 1, maximum: 24, default: 8}}
+        - {name: fundingInterest, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: fundingCap, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: liquidationFee, in: query, description: 'By default a quarter of the first tier''s maintenance rate, and at most 0.005', schema: {$ref: '#/components/schemas/Decimal'}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ContractAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    delete:
+      summary: 'Close a contract permanently, after a 30-minute reduce-only period'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: DELIST_CONTRACT
+      parameters:
+        - {name: symbol, in: query, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/DelistingAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/account:
+    post:
+      summary: 'Create an account'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: never
+      x-action: CREATE_ACCOUNT
+      parameters:
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AccountAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
     get:
-      summary: Any account's status, open orders and balances
+      summary: 'Any account''s status, open orders and balances'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: The current state
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Account'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Account'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -411,261 +324,185 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/status:
     put:
-      summary: Disable an account and cancel its orders, or enable it
+      summary: 'Disable an account and cancel its orders, or enable it'
+      description: 'Roles: ADMIN, RISK, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RISK, RELAY]
+      x-scope: everywhere
+      x-moves-value: uncounted
+      x-action: SET_ACCOUNT_STATUS
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: status
-          in: query
-          required: true
-          description: The Coordinator sends RESTRICTED and UNRESTRICTED for a customer with a shortfall
-          schema: {type: string, enum: [ACTIVE, DISABLED, RESTRICTED, UNRESTRICTED]}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: status, in: query, required: true, description: 'The Coordinator sends [RESTRICTED and UNRESTRICTED](matching.md#restricted-accounts) for a customer with a shortfall', schema: {type: string, enum: [ACTIVE, DISABLED, RESTRICTED, UNRESTRICTED]}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AccountAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AccountAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/fees:
     put:
-      summary: Give an account custom fees, or return it to the standard fees
+      summary: 'Give an account custom fees, or return it to the standard fees. Without `standard`, both fees are required'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: SET_ACCOUNT_FEES
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: makerFee
-          in: query
-          description: A fraction of the traded amount. Required unless standard is set
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: takerFee
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: futures
-          in: query
-          description: Set or remove the account's futures fees instead. Needs rules 9
-          schema: {type: boolean, default: false}
-        - name: standard
-          in: query
-          schema: {type: boolean, default: false}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: makerFee, in: query, description: 'A fraction of the traded amount, from -1 to 1. A negative fee is a rebate', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: futures, in: query, description: 'Set or remove the account''s futures fees instead. Needs rules 9', schema: {type: boolean, default: false}}
+        - {name: standard, in: query, schema: {type: boolean, default: false}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AccountTermsAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AccountTermsAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/group:
     put:
-      summary: Put an account in a trade group. Self-trade prevention treats a group as one account
+      summary: 'Put an account in a trade group. Self-trade prevention treats a group as one account'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: never
+      x-action: SET_TRADE_GROUP
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: tradeGroupId
-          in: query
-          description: '0: no group'
-          required: true
-          schema: {type: integer, format: int64, minimum: 0, maximum: 4294967295}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: tradeGroupId, in: query, required: true, description: '0: no group', schema: {type: integer, format: int64, minimum: 0, maximum: 4294967295}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AccountTermsAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/contract:
-    put:
-      summary: Turn a symbol that has no orders into a perpetual contract, or change a contract's spec
-      parameters:
-        - name: symbol
-          in: query
-          description: Including the suffix, such as BTCUSDT.P
-          required: true
-          schema: {type: string}
-        - name: feeds
-          in: query
-          description: 'Accounts that post prices, with their weights; `own` marks this exchange''s spot market: 1001:1,1002:1,1003:1:own'
-          required: true
-          schema: {type: string}
-        - name: tiers
-          in: query
-          description: 'Each tier''s notional floor, maximum leverage and maintenance margin rate: 0:125:0.004,50000:100:0.005'
-          schema: {type: string}
-        - name: fundAccountId
-          in: query
-          description: The id of a new account. Required for a new contract, and rejected for an existing one
-          schema: {type: integer, format: int64, minimum: 1}
-        - name: firstMark
-          in: query
-          description: Required for a new contract, and rejected for an existing one
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: fundingHours
-          in: query
-          schema: {type: integer, minimum: 1, maximum: 24, default: 8}
-        - name: fundingInterest
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: fundingCap
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: liquidationFee
-          in: query
-          description: By default a quarter of the first tier's maintenance rate, and at most 0.005.
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ContractAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-    delete:
-      summary: Close a contract permanently, after a 30-minute reduce-only period
-      parameters:
-        - name: symbol
-          in: query
-          required: true
-          schema: {type: string}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/DelistingAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AccountTermsAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/fees/tier:
     put:
-      summary: Set the fees for accounts that reach a 30-day volume
+      summary: 'Set the fees for accounts that reach a 30-day volume. Both fees are required, unless the volume is 0'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: SET_FEE_TIER
       parameters:
-        - name: tier
-          in: query
-          required: true
-          schema: {type: integer, minimum: 1, maximum: 9}
-        - name: asset
-          in: query
-          description: The asset in which volume is measured. Changing it removes all other tiers
-          required: true
-          schema: {type: string}
-        - name: volume
-          in: query
-          description: In whole units of the asset. 0 removes the tier
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: makerFee
-          in: query
-          description: A fraction of the traded amount. Required unless the volume is 0
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: takerFee
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
+        - {name: tier, in: query, required: true, schema: {type: integer, minimum: 1, maximum: 9}}
+        - {name: asset, in: query, required: true, description: 'The asset in which volume is measured. Changing it removes all other tiers', schema: {type: string}}
+        - {name: volume, in: query, required: true, description: 'In whole units of the asset. 0 removes the tier', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: makerFee, in: query, description: 'A fraction of the traded amount, from -1 to 1. A negative fee is a rebate', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/FeeTierAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/FeeTierAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/fees:
     get:
-      summary: All fee tiers
+      summary: 'All fee tiers'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: local
+      x-moves-value: never
+      x-action: null
       parameters:
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Ordered by tier
-          content:
-            application/json:
-              schema: {type: array, items: {$ref: '#/components/schemas/FeeTier'}}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/FeeTiers'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/deposit:
-    post:
-      summary: Credit a balance, once per source and number
+  /admin/v1/terms:
+    get:
+      summary: 'For Coordinators: a page of the fee tiers and account profiles, and this node''s limits'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: local
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: asset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: amount
-          in: query
-          required: true
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: source
-          in: query
-          required: true
-          description: The system that assigns the numbers; each source has its own sequence
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: number
-          in: query
-          required: true
-          description: Must increase with each deposit or withdrawal from the source. Each number is applied once
-          schema: {type: integer, format: int64, minimum: 0}
-        - $ref: '#/components/parameters/cluster'
+        - {name: from, in: query, description: 'The previous page''s `next`', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: revision, in: query, description: 'If this is still the revision, the page has no terms', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/FundsAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Terms'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    post:
+      summary: 'For Coordinators: take over other clusters'' terms, unless this cluster has newer ones'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: COPY_TERMS
+      parameters:
+        - {name: terms, in: query, required: true, description: 'Up to 200 terms, in the form of the list; VOLUME and STATUS cannot be copied', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ImportAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/deposit:
+    post:
+      summary: 'Credit a balance, once per source and number'
+      description: 'Roles: ADMIN. Moves value: [counted](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: cluster
+      x-moves-value: counted
+      x-action: DEPOSIT
+      parameters:
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: amount, in: query, required: true, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: source, in: query, required: true, description: 'The system that assigns the numbers; each source has its own sequence', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: number, in: query, required: true, description: 'Must increase with each deposit or withdrawal from the source. Each number is applied once', schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/FundsAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -673,263 +510,74 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/withdrawal:
     post:
-      summary: Debit a balance, once per source and number
+      summary: 'Debit a balance, once per source and number'
+      description: 'Roles: ADMIN. Moves value: [counted](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: cluster
+      x-moves-value: counted
+      x-action: WITHDRAW
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: asset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: amount
-          in: query
-          required: true
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: source
-          in: query
-          required: true
-          description: The system that assigns the numbers; each source has its own sequence
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: number
-          in: query
-          required: true
-          description: Must increase with each deposit or withdrawal from the source. Each number is applied once
-          schema: {type: integer, format: int64, minimum: 0}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: amount, in: query, required: true, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: source, in: query, required: true, description: 'The system that assigns the numbers; each source has its own sequence', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: number, in: query, required: true, description: 'Must increase with each deposit or withdrawal from the source. Each number is applied once', schema: {type: integer, format: int64, minimum: 1}}
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/FundsAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/FundsAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/assets:
-    get:
-      summary: All assets
-      parameters:
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: The current state
-          content:
-            application/json:
-              schema: {type: array, items: {$ref: '#/components/schemas/Asset'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/symbols:
-    get:
-      summary: All markets, or one
-      parameters:
-        - $ref: '#/components/parameters/cluster'
-        - name: symbol
-          in: query
-          schema: {type: string}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: The current state
-          content:
-            application/json:
-              schema: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/preview/asset:
-    get:
-      summary: The scale and the ceilings that POST /admin/v1/asset would set, or those of an existing asset
-      parameters:
-        - {name: asset, in: query, required: true, schema: {type: string}}
-        - {name: scale, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: supply, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
-        - {name: usdPrice, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
-        - {name: stepSize, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: assetId, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: What would be created
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AssetPreview'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/preview/symbol:
-    get:
-      summary: The scales, filters and ceilings that POST /admin/v1/symbol would set
-      parameters:
-        - {name: symbol, in: query, required: true, schema: {type: string}}
-        - {name: baseAsset, in: query, required: true, schema: {type: string}}
-        - {name: quoteAsset, in: query, required: true, schema: {type: string}}
-        - {name: price, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
-        - {name: priceScale, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: quantityScale, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: status, in: query, schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}}
-        - {name: symbolId, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: tickSize, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: minPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: maxPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: stepSize, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: minQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: maxQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: minNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: maxNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: bidMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: bidMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: askMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: askMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: maxNumOrders, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: maxNumAlgoOrders, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: maxNumIcebergOrders, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: maxNumOrderLists, in: query, schema: {type: integer, format: int64, minimum: 0}}
-        - {name: maxPosition, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: priceRange, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: makerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
-        - {name: baseScale, in: query, description: The scale of a base asset that does not exist yet, schema: {type: integer, minimum: 0, maximum: 8}}
-        - {name: quoteScale, in: query, description: The scale of a quote asset that does not exist yet, schema: {type: integer, minimum: 0, maximum: 8}}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: What would be created
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/SymbolPreview'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/audit:
-    get:
-      summary: Lines of the audit log
-      parameters:
-        - name: from
-          in: query
-          description: 'The number of the first line. Default: the latest lines'
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: limit
-          in: query
-          description: 'Up to 1000, default 100'
-          schema: {type: integer, format: int64, minimum: 0}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: The current state
-          content:
-            application/json:
-              schema: {type: array, items: {$ref: '#/components/schemas/AuditLine'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfer:
     post:
-      summary: Transfer an account's funds to its wallet on another cluster
+      summary: 'Transfer an account''s funds to its wallet on another cluster'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: local
+      x-moves-value: never
+      x-action: TRANSFER
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          description: The account
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: asset
-          in: query
-          required: true
-          description: For example, USDT
-          schema: {type: string}
-        - name: amount
-          in: query
-          required: true
-          description: The amount
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: to
-          in: query
-          required: true
-          description: Name of the other cluster
-          schema: {type: string}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: amount, in: query, required: true, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: to, in: query, required: true, description: 'Name of the other cluster', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: The transfer is in transit
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/TransferAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/TransferAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/transfers:
-    get:
-      summary: Open and refused transfers on this cluster, and the transfer numbers for each remote cluster
-      parameters:
-        - name: cluster
-          in: query
-          description: Only transfers to and from this cluster
-          schema: {type: string}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: The current state
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Transfers'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfers/shortfalls:
     post:
       summary: 'For Coordinators: take the shortfalls of waiting orders, or report their results'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: SHORTFALLS
       parameters:
-        - {name: arrived, in: query, description: Comma-separated ids of shortfalls for which funds have arrived, schema: {type: string}}
-        - {name: empty, in: query, description: Comma-separated ids of shortfalls for which no cluster has sent funds, schema: {type: string}}
+        - {name: arrived, in: query, description: 'Comma-separated ids of shortfalls for which funds have arrived', schema: {type: string}}
+        - {name: empty, in: query, description: 'Comma-separated ids of shortfalls for which no cluster has sent funds', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Up to 150 shortfalls, each handed out once; none if the request reports results
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Shortfalls'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Shortfalls'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -938,19 +586,21 @@ paths:
   /admin/v1/transfers/out:
     post:
       summary: 'For Coordinators: transfer what orders on another cluster lack, as far as it is free here'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: TRANSFERS_OUT
       parameters:
-        - {name: target, in: query, required: true, description: Name of the other cluster, schema: {type: string}}
-        - {name: list, in: query, required: true, description: The target's response to POST /admin/v1/transfers/shortfalls, schema: {type: string}}
+        - {name: target, in: query, required: true, description: 'Name of the other cluster', schema: {type: string}}
+        - {name: list, in: query, required: true, description: 'The target''s response to POST /admin/v1/transfers/shortfalls', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: A result for each shortfall, in order
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/TransferResults'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/TransferResults'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -959,31 +609,22 @@ paths:
   /admin/v1/transfers/in:
     post:
       summary: 'For Coordinators: credit transfers from another cluster'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: TRANSFERS_IN
       parameters:
-        - name: source
-          in: query
-          required: true
-          description: Name of the other cluster
-          schema: {type: string}
-        - name: settled
-          in: query
-          description: The source has finished all transfers up to this number
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: list
-          in: query
-          required: true
-          description: The source's response to GET /admin/v1/transfers, with up to 500 transfers
-          schema: {type: string}
+        - {name: source, in: query, required: true, description: 'Name of the other cluster', schema: {type: string}}
+        - {name: settled, in: query, description: 'The source has finished all transfers up to this number', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: list, in: query, required: true, description: 'The source''s response to GET /admin/v1/transfers, with up to 500 transfers', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: The results from the log
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/TransferResults'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/TransferResults'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -992,112 +633,49 @@ paths:
   /admin/v1/transfers/end:
     post:
       summary: 'For Coordinators: report the outcome of this cluster''s outgoing transfers'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: TRANSFERS_END
       parameters:
-        - name: target
-          in: query
-          required: true
-          description: Name of the other cluster
-          schema: {type: string}
-        - name: credited
-          in: query
-          description: Comma-separated transfer numbers
-          schema: {type: string}
-        - name: refused
-          in: query
-          description: Comma-separated numbers of the transfers to refund
-          schema: {type: string}
+        - {name: target, in: query, required: true, description: 'Name of the other cluster', schema: {type: string}}
+        - {name: credited, in: query, description: 'Comma-separated transfer numbers', schema: {type: string}}
+        - {name: refused, in: query, description: 'Comma-separated numbers of the transfers to refund', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: The results from the log
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/TransferResults'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/TransferResults'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/moves:
-    get:
-      summary: 'For Coordinators: read a migrating symbol'
-      parameters:
-        - name: symbolId
-          in: query
-          required: true
-          schema: {type: integer, minimum: 1}
-        - name: what
-          in: query
-          description: 'What to return: only the migration state, or rows as well. The rows are all parts of a frozen symbol; the parts that do not follow from its history; request results; or history and open orders'
-          schema: {type: string, enum: [STATE, PARTS, REST, REQUESTS, HISTORY], default: STATE}
-        - name: after
-          in: query
-          description: 'Except for HISTORY: the `after` of the previous response'
-          schema: {type: integer, format: int64, minimum: 0}
-        - name: place
-          in: query
-          description: 'For HISTORY: the `place` of the previous response. A log position selects only the changes since that position'
-          schema: {type: string}
-        - name: since
-          in: query
-          description: 'For REQUESTS: only requests executed after this log position'
-          schema: {type: integer, format: int64, minimum: 0}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: The symbol's migration state, according to the log
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/MoveRows'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/moves/step:
     post:
       summary: 'For Coordinators: run one step of a migration'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: MOVE_SYMBOL
       parameters:
-        - name: symbolId
-          in: query
-          required: true
-          schema: {type: integer, minimum: 1}
-        - name: number
-          in: query
-          required: true
-          description: The migration's number
-          schema: {type: integer, format: int64, minimum: 1}
-        - name: step
-          in: query
-          required: true
-          schema: {type: string, enum: [EXPORT_AHEAD, EXPORT_SYMBOL, OPEN_IMPORTED, IMPORT_BACK, EXPORT_BACK, EXPORT_DONE]}
-        - name: cluster
-          in: query
-          required: true
-          description: Name of the other cluster
-          schema: {type: string}
-        - name: parts
-          in: query
-          description: 'For OPEN_IMPORTED: the number of parts'
-          schema: {type: integer}
-        - name: hash
-          in: query
-          description: 'For OPEN_IMPORTED: the hash of all parts'
-          schema: {type: integer, format: int64}
+        - {name: symbolId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: number, in: query, required: true, description: 'The migration''s number', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: step, in: query, required: true, schema: {type: string, enum: [EXPORT_AHEAD, EXPORT_SYMBOL, OPEN_IMPORTED, IMPORT_BACK, EXPORT_BACK, EXPORT_DONE]}}
+        - {name: cluster, in: query, required: true, description: 'Name of the other cluster', schema: {type: string}}
+        - {name: parts, in: query, description: 'For OPEN_IMPORTED: the number of parts', schema: {type: integer, format: int64}}
+        - {name: hash, in: query, description: 'For OPEN_IMPORTED: the hash of all parts', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: The symbol's migration state, according to the log
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/MoveAnswer'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/MoveAnswer'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1106,203 +684,340 @@ paths:
   /admin/v1/moves/import:
     post:
       summary: 'For Coordinators: import rows of a symbol that is migrating in'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: uncounted
+      x-action: IMPORT_SYMBOL
       parameters:
-        - name: symbolId
-          in: query
-          required: true
-          schema: {type: integer, minimum: 1}
-        - name: number
-          in: query
-          required: true
-          description: The migration's number
-          schema: {type: integer, format: int64, minimum: 1}
-        - name: copier
-          in: query
-          description: 'Identifies the copier. Only the copier that sent the latest definition may send other rows'
-          schema: {type: integer, minimum: 0}
-        - name: list
-          in: query
-          description: Up to 200 rows from GET /admin/v1/moves, concatenated. Required without `packed`
-          schema: {type: string}
-        - name: packed
-          in: query
-          description: 'Rows in the form of src/admin/actions/packed_parts.h, for a node that says `takesPacked`. The audit log omits them'
-          schema: {type: string}
-        - name: count
-          in: query
-          description: The number of packed rows
-          schema: {type: integer, minimum: 1, maximum: 1000}
+        - {name: symbolId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: number, in: query, required: true, description: 'The migration''s number', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: copier, in: query, description: 'Identifies the copier. Only the copier that sent the latest definition may send other rows', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: list, in: query, description: 'Up to 200 rows from GET /admin/v1/moves, concatenated. Required without `packed`', schema: {type: string}}
+        - {name: packed, in: query, description: 'Rows in the form of src/admin/actions/packed_parts.h, for a node that says `takesPacked`. The audit log omits them', schema: {type: string}}
+        - {name: count, in: query, description: 'The number of packed rows', schema: {type: integer, minimum: 1, maximum: 1000}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: The symbol's migration state, according to the log
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/MoveAnswer'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/MoveAnswer'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/assets:
+    get:
+      summary: 'All assets'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Assets'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/symbols:
+    get:
+      summary: 'All markets, or one'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: symbol, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Symbols'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/preview/asset:
+    get:
+      summary: 'The scale and the ceilings that POST /admin/v1/asset would set, or those of an existing asset'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: asset, in: query, required: true, schema: {type: string, pattern: '^[A-Z0-9-_.]{1,16}$'}}
+        - {name: scale, in: query, description: 'Decimals. Required without supply and usdPrice, from which it is [proposed](scales.md)', schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: supply, in: query, description: 'The most that the exchange could ever hold, in whole units', schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: usdPrice, in: query, schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: stepSize, in: query, description: 'The finest step size of the asset''s markets', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: assetId, in: query, schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AssetPreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/preview/symbol:
+    get:
+      summary: 'The scales, filters and ceilings that POST /admin/v1/symbol would set'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: symbol, in: query, required: true, schema: {type: string, pattern: '^[A-Z0-9-_.]{1,16}$'}}
+        - {name: baseAsset, in: query, required: true, schema: {type: string}}
+        - {name: quoteAsset, in: query, required: true, schema: {type: string}}
+        - {name: price, in: query, description: 'A rough price in the quote asset, which the scales must suit', schema: {$ref: '#/components/schemas/Estimate'}}
+        - {name: priceScale, in: query, description: 'Decimals, 0 to 10. Required without tickSize and price, from which it is [proposed](scales.md)', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: quantityScale, in: query, description: 'Required without stepSize and price, from which it is proposed', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: status, in: query, schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}}
+        - {name: symbolId, in: query, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: market, in: query, description: 'The kind of market, for a Coordinator''s map', schema: {type: string, enum: [SPOT, PERPETUAL]}}
+        - {name: tickSize, in: query, description: 'Prices must be multiples of this. 0 disables a filter', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxPrice, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: stepSize, in: query, description: 'Quantities must be multiples of this', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxQty, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: minNotional, in: query, description: 'Price times quantity', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNotional, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierUp, in: query, description: 'A multiplier on the last price', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: bidMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierUp, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: askMultiplierDown, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: maxNumOrders, in: query, description: 'Maximum open orders per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumAlgoOrders, in: query, description: 'Maximum open conditional orders per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumIcebergOrders, in: query, description: 'Maximum open icebergs per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxNumOrderLists, in: query, description: 'Maximum open order lists per account', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: maxPosition, in: query, description: 'Maximum base asset balance per account, including its open buy orders', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: priceRange, in: query, description: 'How far one order may move the price, as a fraction of the price. Exceeding this starts an auction', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: makerFee, in: query, description: 'A fraction of the traded amount, from -1 to 1. A negative fee is a rebate', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: takerFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: baseScale, in: query, description: 'The scale of a base asset that does not exist yet', schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: quoteScale, in: query, description: 'The scale of a quote asset that does not exist yet', schema: {type: integer, minimum: 0, maximum: 8}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/SymbolPreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/accounts:
+    get:
+      summary: 'One page of the accounts that are disabled or hold funds'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: from, in: query, description: 'The previous page''s `next`', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: disabled, in: query, description: 'Only disabled accounts, without their balances', schema: {type: boolean}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AccountList'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/audit:
+    get:
+      summary: 'Lines of the audit log'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: local
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: from, in: query, description: 'The number of the first line. Default: the latest lines', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: limit, in: query, description: 'Up to 1000, default 100', schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AuditLines'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/transfers:
+    get:
+      summary: 'Open and refused transfers on this cluster, and the transfer numbers for each remote cluster'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: local
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: cluster, in: query, description: 'Only transfers to and from this cluster', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Transfers'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/moves:
+    get:
+      summary: 'For Coordinators: read a migrating symbol'
+      description: 'Roles: ADMIN, RELAY. Moves value: no.'
+      x-roles: [ADMIN, RELAY]
+      x-scope: local
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: symbolId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: what, in: query, description: 'What to return: only the migration state, or rows as well. The rows are all parts of a frozen symbol; the parts that do not follow from its history; request results; or history and open orders', schema: {type: string, enum: [STATE, PARTS, REST, REQUESTS, HISTORY], default: STATE}}
+        - {name: after, in: query, description: 'Except for HISTORY: the `after` of the previous response', schema: {type: integer, format: int64, minimum: 0}}
+        - {name: place, in: query, description: 'For HISTORY: the `place` of the previous response. A log position selects only the changes since that position', schema: {type: string}}
+        - {name: since, in: query, description: 'For REQUESTS: only requests executed after this log position', schema: {type: integer, format: int64, minimum: 0}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/MoveRows'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/terms:
-    put:
-      summary: Offer an asset on a network, or change its terms. Omitted terms keep their values
+    get:
+      summary: 'The terms of all assets and networks'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, CUSTODY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY]
+      x-scope: custody
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: asset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: minWithdrawal
-          in: query
-          description: 'Including the fee'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: withdrawalFee
-          in: query
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: dailyLimit
-          in: query
-          description: 'Per account and UTC day. Default: 0, no limit'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: dailyCount
-          in: query
-          description: 'Default: 100'
-          schema: {type: integer, format: int64}
-        - name: approvalAbove
-          in: query
-          description: 'The daily total above which an operator must approve. Default: 0'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: secondApprovalAbove
-          in: query
-          description: 'The daily total above which two operators must approve. Default: never'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: addressDelaySeconds
-          in: query
-          description: 'Default: 86400'
-          schema: {type: integer, format: int64}
-        - name: withdrawEnable
-          in: query
-          schema: {type: boolean}
-        - name: withdrawalStep
-          in: query
-          description: 'A withdrawal and its fee are multiples of this amount. Default: the smallest unit'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: depositEnable
-          in: query
-          description: 'false holds new deposits, and true credits them'
-          schema: {type: boolean}
-        - name: minDeposit
-          in: query
-          description: 'A smaller deposit is held'
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: memoRequired
-          in: query
-          description: 'For all assets on the network, like the patterns'
-          schema: {type: boolean}
-        - name: addressRegex
-          in: query
-          description: 'Up to 200 characters; empty: any address'
-          schema: {type: string}
-        - name: memoRegex
-          in: query
-          description: 'Up to 96 characters; empty: any memo'
-          schema: {type: string}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/CustodyTermsAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/CustodyTermsList'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    put:
+      summary: 'Offer an asset on a network, or change its terms. Omitted terms keep their values'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: SET_CUSTODY_TERMS
+      parameters:
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: minWithdrawal, in: query, description: 'Including the fee', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: withdrawalFee, in: query, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: dailyLimit, in: query, description: 'Per account and UTC day. Default: 0, no limit', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: dailyCount, in: query, description: 'Default: 100', schema: {type: integer, format: int64}}
+        - {name: approvalAbove, in: query, description: 'The daily total above which an operator must approve. Default: 0', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: secondApprovalAbove, in: query, description: 'The daily total above which two operators must approve. Default: never', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: addressDelaySeconds, in: query, description: 'Default: 86400', schema: {type: integer, format: int64}}
+        - {name: withdrawEnable, in: query, schema: {type: boolean}}
+        - {name: withdrawalStep, in: query, description: 'A withdrawal and its fee are multiples of this amount. Default: the smallest unit', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: depositEnable, in: query, description: 'false holds new deposits, and true credits them', schema: {type: boolean}}
+        - {name: minDeposit, in: query, description: 'A smaller deposit is held', schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: memoRequired, in: query, description: 'For all assets on the network, like the patterns', schema: {type: boolean}}
+        - {name: addressRegex, in: query, description: 'Up to 200 characters; empty: any address', schema: {type: string}}
+        - {name: memoRegex, in: query, description: 'Up to 96 characters; empty: any memo', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/CustodyTermsAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-    get:
-      summary: The terms of all assets and networks
-      parameters:
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {type: array, items: {$ref: '#/components/schemas/CustodyTerms'}}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/deposit-address:
     post:
-      summary: Add an address to a network's pool, or give it to an account. A repeat changes nothing
+      summary: 'Add an address to a network''s pool, or give it to an account. A repeat changes nothing'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: ADD_DEPOSIT_ADDRESS
       parameters:
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: address
-          in: query
-          required: true
-          schema: {type: string}
-        - name: addressTag
-          in: query
-          schema: {type: string}
-        - name: accountId
-          in: query
-          description: 'The account whose deposit address this becomes'
-          schema: {type: integer, format: int64}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: address, in: query, required: true, schema: {type: string}}
+        - {name: addressTag, in: query, schema: {type: string}}
+        - {name: accountId, in: query, description: 'The account whose deposit address this becomes', schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AddressAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AddressAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
     delete:
-      summary: Retire a deposit address. It is never shown again, but its deposits still reach its account
+      summary: 'Retire a deposit address. It is never shown again, but its deposits still reach its account'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: no.'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: never
+      x-action: RETIRE_DEPOSIT_ADDRESS
       parameters:
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: address
-          in: query
-          required: true
-          schema: {type: string}
-        - name: addressTag
-          in: query
-          schema: {type: string}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: address, in: query, required: true, schema: {type: string}}
+        - {name: addressTag, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AddressAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AddressAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1310,50 +1025,28 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/deposit:
     post:
-      summary: Credit a deposit, once for each external id
+      summary: 'Credit a deposit, once for each external id'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: [counted](admin.md#two-operators).'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: counted
+      x-action: CREDIT_DEPOSIT
       parameters:
-        - name: externalId
-          in: query
-          required: true
-          description: 'Unique across all networks; up to 100 characters'
-          schema: {type: string}
-        - name: arrivalSeconds
-          in: query
-          description: 'When the funds arrived, in Unix seconds; the same in each repeat. It lets the receipt expire'
-          schema: {type: integer}
-        - name: asset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: amount
-          in: query
-          required: true
-          description: 'With all its decimals; the credit is rounded down'
-          schema: {$ref: '#/components/schemas/ExactDecimal'}
-        - name: address
-          in: query
-          schema: {type: string}
-        - name: addressTag
-          in: query
-          schema: {type: string}
-        - name: accountId
-          in: query
-          description: 'Instead of address'
-          schema: {type: integer, format: int64}
+        - {name: externalId, in: query, required: true, description: 'Unique across all networks; up to 100 characters', schema: {type: string}}
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: amount, in: query, required: true, description: 'With all its decimals; the credit is rounded down', schema: {$ref: '#/components/schemas/ExactDecimal'}}
+        - {name: address, in: query, schema: {type: string}}
+        - {name: addressTag, in: query, schema: {type: string}}
+        - {name: accountId, in: query, description: 'Instead of address', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: arrivalSeconds, in: query, description: 'When the funds arrived, in Unix seconds; the same in each repeat. It lets the receipt expire', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1361,46 +1054,27 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/deposit/reverse:
     post:
-      summary: Take back a deposit that its network has lost, once. The parameters must equal those of the deposit
+      summary: 'Take back a deposit that its network has lost, once. The parameters must equal those of the deposit'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: [counted](admin.md#two-operators).'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: counted
+      x-action: REVERSE_DEPOSIT
       parameters:
-        - name: externalId
-          in: query
-          required: true
-          description: 'Unique across all networks; up to 100 characters'
-          schema: {type: string}
-        - name: asset
-          in: query
-          required: true
-          schema: {type: string}
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: amount
-          in: query
-          required: true
-          description: 'With all its decimals'
-          schema: {$ref: '#/components/schemas/ExactDecimal'}
-        - name: address
-          in: query
-          schema: {type: string}
-        - name: addressTag
-          in: query
-          schema: {type: string}
-        - name: accountId
-          in: query
-          description: 'Instead of address'
-          schema: {type: integer, format: int64}
+        - {name: externalId, in: query, required: true, description: 'Unique across all networks; up to 100 characters', schema: {type: string}}
+        - {name: asset, in: query, required: true, description: 'For example, USDT', schema: {type: string}}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: amount, in: query, required: true, description: 'With all its decimals; the credit is rounded down', schema: {$ref: '#/components/schemas/ExactDecimal'}}
+        - {name: address, in: query, schema: {type: string}}
+        - {name: addressTag, in: query, schema: {type: string}}
+        - {name: accountId, in: query, description: 'Instead of address', schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1408,22 +1082,21 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/deposit/approve:
     post:
-      summary: Credit a held deposit
+      summary: 'Credit a held deposit'
+      description: 'Roles: ADMIN, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, FINANCE]
+      x-scope: custody
+      x-moves-value: never
+      x-action: APPROVE_DEPOSIT
       parameters:
-        - name: externalId
-          in: query
-          required: true
-          schema: {type: string}
+        - {name: externalId, in: query, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1431,70 +1104,65 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/deposits:
     get:
-      summary: Held deposits, dust and shortfalls
+      summary: 'Held deposits, dust and shortfalls'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, CUSTODY, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY, RELAY]
+      x-scope: custody
+      x-moves-value: never
+      x-action: null
       parameters:
         - {name: onlyShortfalls, in: query, description: 'Leaves the other lists empty', schema: {type: boolean}}
-        - name: from
-          in: query
-          description: 'The previous page''s `next`'
-          schema: {type: integer, format: int64}
+        - {name: from, in: query, description: 'The previous page''s `next`', schema: {type: integer, format: int64, minimum: 0}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/UncreditedFunds'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/UncreditedFunds'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawals:
     get:
-      summary: The open withdrawals
+      summary: 'The open withdrawals'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, CUSTODY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY]
+      x-scope: custody
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: state
-          in: query
-          schema: {type: string, enum: [HELD, APPROVED, CLAIMED]}
-        - name: from
-          in: query
-          description: 'The previous page''s `next`'
-          schema: {type: integer, format: int64}
+        - {name: state, in: query, schema: {type: string, enum: [HELD, APPROVED, CLAIMED]}}
+        - {name: from, in: query, description: 'The previous page''s `next`', schema: {type: integer, format: int64, minimum: 0}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Withdrawals'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Withdrawals'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawal/approve:
     post:
-      summary: Approve a held withdrawal
+      summary: 'Approve a held withdrawal'
+      description: 'Roles: ADMIN, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, FINANCE]
+      x-scope: custody
+      x-moves-value: never
+      x-action: APPROVE_WITHDRAWAL
       parameters:
-        - name: id
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
+        - {name: id, in: query, required: true, schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1502,22 +1170,21 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawal/reject:
     post:
-      summary: Reject an unclaimed withdrawal, and refund it
+      summary: 'Reject an unclaimed withdrawal, and refund it'
+      description: 'Roles: ADMIN, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, FINANCE]
+      x-scope: custody
+      x-moves-value: never
+      x-action: REJECT_WITHDRAWAL
       parameters:
-        - name: id
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
+        - {name: id, in: query, required: true, schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1525,27 +1192,22 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawal/claim:
     post:
-      summary: Take the exclusive right to pay an approved withdrawal
+      summary: 'Take the exclusive right to pay an approved withdrawal'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: CLAIM_WITHDRAWAL
       parameters:
-        - name: id
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
-        - name: claimant
-          in: query
-          required: true
-          description: 'A positive number that names the custody system''s record of payments'
-          schema: {type: integer, format: int64}
+        - {name: id, in: query, required: true, schema: {type: integer, format: int64}}
+        - {name: claimant, in: query, required: true, description: 'A positive number that names the custody system''s record of payments', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1553,31 +1215,23 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawal/confirm:
     post:
-      summary: Report that a claimed withdrawal was paid
+      summary: 'Report that a claimed withdrawal was paid'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: CONFIRM_WITHDRAWAL
       parameters:
-        - name: id
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
-        - name: claimant
-          in: query
-          required: true
-          description: 'A positive number that names the custody system''s record of payments'
-          schema: {type: integer, format: int64}
-        - name: txId
-          in: query
-          required: true
-          schema: {type: string}
+        - {name: id, in: query, required: true, schema: {type: integer, format: int64}}
+        - {name: claimant, in: query, required: true, description: 'A positive number that names the custody system''s record of payments', schema: {type: integer, format: int64}}
+        - {name: txId, in: query, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1585,27 +1239,22 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawal/release:
     post:
-      summary: Report that a claimed withdrawal will never be paid, and refund it
+      summary: 'Report that a claimed withdrawal will never be paid, and refund it'
+      description: 'Roles: ADMIN, CUSTODY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, CUSTODY]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: RELEASE_WITHDRAWAL
       parameters:
-        - name: id
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
-        - name: claimant
-          in: query
-          required: true
-          description: 'A positive number that names the custody system''s record of payments'
-          schema: {type: integer, format: int64}
+        - {name: id, in: query, required: true, schema: {type: integer, format: int64}}
+        - {name: claimant, in: query, required: true, description: 'A positive number that names the custody system''s record of payments', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/PaymentAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -1613,445 +1262,96 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/custody/withdrawal-address:
     post:
-      summary: Add an address to an account's allowlist
+      summary: 'Add an address to an account''s allowlist'
+      description: 'Roles: ADMIN, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, FINANCE]
+      x-scope: custody
+      x-moves-value: never
+      x-action: ALLOW_ADDRESS
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: address
-          in: query
-          required: true
-          schema: {type: string}
-        - name: addressTag
-          in: query
-          schema: {type: string}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: address, in: query, required: true, schema: {type: string}}
+        - {name: addressTag, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AddressAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AddressAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
     delete:
-      summary: Remove an address from an account's allowlist
+      summary: 'Remove an address from an account''s allowlist'
+      description: 'Roles: ADMIN, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, FINANCE]
+      x-scope: custody
+      x-moves-value: never
+      x-action: DISALLOW_ADDRESS
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
-        - name: network
-          in: query
-          required: true
-          schema: {type: string}
-        - name: address
-          in: query
-          required: true
-          schema: {type: string}
-        - name: addressTag
-          in: query
-          schema: {type: string}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - {name: network, in: query, required: true, schema: {type: string}}
+        - {name: address, in: query, required: true, schema: {type: string}}
+        - {name: addressTag, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AddressAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AddressAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/operator:
-    get:
-      summary: The caller's account and roles
-      parameters:
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema:
-                type: object
-                additionalProperties: false
-                required: [accountId, permissions, cluster]
-                properties:
-                  accountId: {type: integer}
-                  permissions: {type: array, items: {type: string}}
-                  cluster: {type: string, description: Empty without a Coordinator.}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/accounts:
-    get:
-      summary: One page of the accounts that are disabled or hold funds
-      parameters:
-        - name: from
-          in: query
-          description: The previous page's `next`.
-          schema: {type: integer, minimum: 0}
-        - name: disabled
-          in: query
-          description: Only disabled accounts, without their balances.
-          schema: {type: boolean}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AccountList'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/timeline:
-    get:
-      summary: The timeline, and the facts that a reconciliation compares
-      parameters:
-        - name: after
-          in: query
-          description: The previous page's `next`
-          schema: {type: string}
-        - name: withdrawals
-          in: query
-          description: Ids, separated by commas. The rows are then their receipts
-          schema: {type: string}
-        - name: deposits
-          in: query
-          description: The same for external ids. Both lists together have at most 25 ids
-          schema: {type: string}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Timeline'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-    post:
-      summary: 'For Coordinators and `admin reconcile`: run one step of matching.md, Timelines'
-      parameters:
-        - name: step
-          in: query
-          required: true
-          schema: {type: string, enum: [BEGIN, ACTION, HOLD, PROCEED, RESUME, END, AGREE, CORRECT, COLLECT, PAYOUT, OWN, DISOWN]}
-        - name: timeline
-          in: query
-          description: The current timeline's id
-          schema: {type: integer, format: int64}
-        - name: position
-          in: query
-          description: BEGIN does nothing if a timeline has begun after this position
-          schema: {type: integer, format: int64}
-        - name: number
-          in: query
-          description: Of the action, transfer, migration or withdrawal
-          schema: {type: integer, format: int64}
-        - name: peer
-          in: query
-          description: Name of the other cluster
-          schema: {type: string}
-        - name: accountId
-          in: query
-          schema: {type: integer, format: int64}
-        - name: assetId
-          in: query
-          schema: {type: integer}
-        - name: units
-          in: query
-          description: An amount in the asset's smallest unit
-          schema: {type: integer, format: int64}
-        - name: symbolId
-          in: query
-          schema: {type: integer}
-        - name: closeMarkets
-          in: query
-          schema: {type: boolean}
-        - name: resumeWithdrawals
-          in: query
-          schema: {type: boolean}
-        - name: confirmsKeys
-          in: query
-          description: With PROCEED and the `position` that was read, ends a start's hold on API keys
-          schema: {type: boolean}
-        - name: confirmsStart
-          in: query
-          description: With PROCEED and the `position` that was read, ends a start's wait for the Coordinator
-          schema: {type: boolean}
-        - name: sent
-          in: query
-          schema: {type: boolean}
-        - name: credited
-          in: query
-          schema: {type: boolean}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/TimelineStep'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/risk:
-    get:
-      summary: Open interest and the accounts nearest to liquidation
-      parameters:
-        - name: limit
-          in: query
-          description: The number of accounts.
-          schema: {type: integer, minimum: 1, maximum: 100, default: 20}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/RiskReport'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/funds:
     get:
-      summary: The operator's fees and insurance funds
+      summary: 'The operator''s fees and insurance funds'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
       parameters:
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/HouseFunds'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/HouseFunds'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/funds/collection:
     post:
-      summary: Move fees, or an insurance fund's surplus, to an account
+      summary: 'Move fees, or an insurance fund''s surplus, to an account'
+      description: 'Roles: ADMIN, FINANCE. Moves value: [counted](admin.md#two-operators).'
+      x-roles: [ADMIN, FINANCE]
+      x-scope: cluster
+      x-moves-value: counted
+      x-action: COLLECT_FUNDS
       parameters:
-        - name: book
-          in: query
-          required: true
-          schema: {type: string, enum: [SPOT_FEES, FUTURES_FEES, INSURANCE]}
-        - name: asset
-          in: query
-          description: 'Required for fees'
-          schema: {type: string}
-        - name: symbol
-          in: query
-          description: 'Required for INSURANCE'
-          schema: {type: string}
-        - name: amount
-          in: query
-          required: true
-          schema: {$ref: '#/components/schemas/Decimal'}
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
+        - {name: book, in: query, required: true, schema: {type: string, enum: [SPOT_FEES, FUTURES_FEES, INSURANCE]}}
+        - {name: asset, in: query, description: 'Required for fees', schema: {type: string}}
+        - {name: symbol, in: query, description: 'Required for INSURANCE', schema: {type: string}}
+        - {name: amount, in: query, required: true, schema: {$ref: '#/components/schemas/Decimal'}}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/CollectionAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/import:
-    get:
-      summary: What an import needs to know (docs/import.md)
-      parameters:
-        - {name: what, in: query, description: 'Default: ROOM', schema: {type: string, enum: [ROOM, BALANCES, ADDRESSES]}}
-        - {name: name, in: query, description: 'For BALANCES: the import''s name; default: all imports', schema: {type: string, maxLength: 16}}
-        - {name: from, in: query, description: The previous page's `next`, schema: {type: integer, format: int64}}
-        - $ref: '#/components/parameters/cluster'
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ImportState'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/import/approval:
-    post:
-      summary: Approve a plan of opening balances. With any threshold for a second operator, two operators must send it
-      parameters:
-        - {name: plan, in: query, required: true, description: 'See "The requests" in docs/import.md', schema: {type: string, pattern: '^[0-9A-Fa-f]{32}$'}}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ImportAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/import/balances:
-    post:
-      summary: Credit a batch of an approved plan, once for each account and asset. If the engine rejects a row, the others stay
-      parameters:
-        - {name: name, in: query, required: true, description: The import's name, schema: {type: string, maxLength: 16}}
-        - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,asset,amount`, separated by semicolons', schema: {type: string}}
-        - {name: proof, in: query, description: 'The batch''s siblings in the plan''s tree, from the leaf up', schema: {type: string, pattern: '^([0-9A-Fa-f]{32})+$'}}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ImportAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/import/addresses:
-    post:
-      summary: Give accounts their deposit addresses. If the engine rejects a row, the others stay
-      parameters:
-        - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,network,address,tag`, separated by semicolons', schema: {type: string}}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ImportAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/import/cutoffs:
-    post:
-      summary: Refuse these accounts' deposits up to a time, because their imported balances include them
-      parameters:
-        - {name: rows, in: query, required: true, description: 'Up to 500 account ids, separated by semicolons', schema: {type: string}}
-        - {name: arrivalSeconds, in: query, required: true, description: 'Unix time, at most a day ahead; replaces an earlier cutoff', schema: {type: integer, format: int64}}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ImportAct'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '404': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-  /admin/v1/terms:
-    get:
-      summary: For a Coordinator; a page of the fee tiers and account profiles, and this node's limits
-      parameters:
-        - {name: from, in: query, description: The previous page's `next`, schema: {type: integer, format: int64}}
-        - {name: revision, in: query, description: 'If this is still the revision, the page has no terms', schema: {type: integer, format: int64}}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Terms'}
-        '400': {$ref: '#/components/responses/Refused'}
-        '401': {$ref: '#/components/responses/Refused'}
-        '409': {$ref: '#/components/responses/Refused'}
-        '503': {$ref: '#/components/responses/Refused'}
-    post:
-      summary: For a Coordinator; take over other clusters' terms, unless this cluster has newer ones
-      parameters:
-        - {name: terms, in: query, required: true, description: 'Up to 200 terms, in the form of the list; VOLUME and STATUS cannot be copied', schema: {type: string}}
-        - $ref: '#/components/parameters/recvWindow'
-        - $ref: '#/components/parameters/timestamp'
-        - $ref: '#/components/parameters/signedRoute'
-        - $ref: '#/components/parameters/signature'
-      responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ImportAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/CollectionAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -2059,23 +1359,22 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/overview:
     get:
-      summary: An account's balances, open orders, futures wallet and positions
+      summary: 'An account''s balances, open orders, futures wallet and positions'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/AccountOverview'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/AccountOverview'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -2083,22 +1382,21 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/orders:
     delete:
-      summary: Cancel all of an account's orders
+      summary: 'Cancel all of an account''s orders'
+      description: 'Roles: ADMIN, RISK. Moves value: no.'
+      x-roles: [ADMIN, RISK]
+      x-scope: everywhere
+      x-moves-value: never
+      x-action: CANCEL_ORDERS
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/CancelOrdersAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/CancelOrdersAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -2106,22 +1404,21 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/positions:
     delete:
-      summary: Close an account's positions with MARKET orders, even if the account is disabled
+      summary: 'Close an account''s positions with MARKET orders, even if the account is disabled'
+      description: 'Roles: ADMIN, RISK. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RISK]
+      x-scope: everywhere
+      x-moves-value: uncounted
+      x-action: CLOSE_POSITIONS
       parameters:
-        - name: accountId
-          in: query
-          required: true
-          schema: {type: integer, format: int64}
+        - {name: accountId, in: query, required: true, schema: {type: integer, format: int64, minimum: 1}}
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/ClosePositionsAct'}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ClosePositionsAct'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
@@ -2129,83 +1426,274 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/ledger:
     get:
-      summary: Every change of a balance
+      summary: 'Every change of a balance: a statement'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: accountId
-          in: query
-          description: 'Default: the house and all accounts'
-          schema: {type: integer, format: int64}
-        - name: startTime
-          in: query
-          description: 'Inclusive, in milliseconds'
-          schema: {type: integer, format: int64}
-        - name: endTime
-          in: query
-          description: 'Exclusive'
-          schema: {type: integer, format: int64}
-        - name: limit
-          in: query
-          description: 'Rows per page. The default and max is 1000'
-          schema: {type: integer, format: int64}
-        - name: after
-          in: query
-          description: 'The previous page''s cursor, from `next` or the header X-Lockstep-Next'
-          schema: {type: string}
-        - name: format
-          in: query
-          schema: {type: string, enum: [json, csv]}
+        - {name: accountId, in: query, description: 'Default: the house and all accounts', schema: {type: integer, format: int64, minimum: 1}}
+        - {name: startTime, in: query, description: 'Inclusive, in milliseconds', schema: {type: integer, format: int64}}
+        - {name: endTime, in: query, description: 'Exclusive', schema: {type: integer, format: int64}}
+        - {name: limit, in: query, description: 'Rows per page. The default and max is 1000', schema: {type: integer, format: int64}}
+        - {name: after, in: query, description: 'The previous page''s cursor, from `next` or the header X-Lockstep-Next', schema: {type: string}}
+        - {name: format, in: query, schema: {type: string, enum: [json, csv]}}
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Statement'}
-            text/csv:
-              schema: {type: string}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Statement'}}, text/csv: {schema: {type: string}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/trial-balance:
     get:
-      summary: The debits and credits of each asset and book
+      summary: 'The debits and credits of each asset and book'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
       parameters:
-        - name: startTime
-          in: query
-          description: 'Inclusive; a whole minute, in milliseconds'
-          schema: {type: integer, format: int64}
-        - name: endTime
-          in: query
-          description: 'Exclusive; a whole minute'
-          schema: {type: integer, format: int64}
-        - name: format
-          in: query
-          schema: {type: string, enum: [json, csv]}
+        - {name: startTime, in: query, description: 'Inclusive; a whole minute, in milliseconds', schema: {type: integer, format: int64}}
+        - {name: endTime, in: query, description: 'Exclusive; a whole minute', schema: {type: integer, format: int64}}
+        - {name: format, in: query, schema: {type: string, enum: [json, csv]}}
         - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200':
-          description: Success
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/TrialBalance'}
-            text/csv:
-              schema: {type: string}
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/TrialBalance'}}, text/csv: {schema: {type: string}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/risk:
+    get:
+      summary: 'Open interest and the accounts nearest to liquidation. The engine rates 512 accounts at a time, between orders'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: limit, in: query, description: 'The number of accounts', schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/RiskReport'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/timeline:
+    get:
+      summary: 'The timeline, and the facts that a reconciliation compares'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: after, in: query, description: 'The previous page''s `next`', schema: {type: string}}
+        - {name: withdrawals, in: query, description: 'Ids, separated by commas. The rows are then their receipts', schema: {type: string}}
+        - {name: deposits, in: query, description: 'The same for external ids. Both lists together have at most 25 ids', schema: {type: string}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Timeline'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    post:
+      summary: 'For Coordinators and `admin reconcile`: run one step of a timeline'
+      description: 'Roles: ADMIN, RELAY. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN, RELAY]
+      x-scope: cluster
+      x-moves-value: uncounted
+      x-action: TIMELINE_STEP
+      parameters:
+        - {name: step, in: query, required: true, schema: {type: string, enum: [BEGIN, ACTION, HOLD, PROCEED, RESUME, END, AGREE, CORRECT, COLLECT, PAYOUT, OWN, DISOWN]}}
+        - {name: timeline, in: query, description: 'The current timeline''s id', schema: {type: integer, format: int64}}
+        - {name: position, in: query, description: 'BEGIN does nothing if a timeline has begun after this position', schema: {type: integer, format: int64}}
+        - {name: number, in: query, description: 'Of the action, transfer, migration or withdrawal', schema: {type: integer, format: int64}}
+        - {name: peer, in: query, description: 'Name of the other cluster', schema: {type: string}}
+        - {name: accountId, in: query, schema: {type: integer, format: int64}}
+        - {name: assetId, in: query, schema: {type: integer, format: int64}}
+        - {name: units, in: query, description: 'An amount in the asset''s smallest unit', schema: {type: integer, format: int64}}
+        - {name: symbolId, in: query, schema: {type: integer, format: int64}}
+        - {name: closeMarkets, in: query, schema: {type: boolean}}
+        - {name: resumeWithdrawals, in: query, schema: {type: boolean}}
+        - {name: confirmsKeys, in: query, description: 'With PROCEED and the `position` that was read, ends a start''s hold on API keys', schema: {type: boolean}}
+        - {name: confirmsStart, in: query, description: 'With PROCEED and the `position` that was read, ends a start''s wait for the Coordinator', schema: {type: boolean}}
+        - {name: sent, in: query, schema: {type: boolean}}
+        - {name: credited, in: query, schema: {type: boolean}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/TimelineStep'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/operator:
+    get:
+      summary: 'The caller''s account and roles'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE, RELAY. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE, RELAY]
+      x-scope: local
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/Operator'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import:
+    get:
+      summary: 'What an import needs to know'
+      description: 'Roles: ADMIN, SUPPORT, RISK, FINANCE. Moves value: no.'
+      x-roles: [ADMIN, SUPPORT, RISK, FINANCE]
+      x-scope: cluster
+      x-moves-value: never
+      x-action: null
+      parameters:
+        - {name: what, in: query, schema: {type: string, enum: [ROOM, BALANCES, ADDRESSES], default: ROOM}}
+        - {name: name, in: query, description: 'For BALANCES: the import''s name; default: all imports', schema: {type: string, maxLength: 16}}
+        - {name: from, in: query, description: 'The previous page''s `next`', schema: {type: integer, format: int64, minimum: 0}}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ImportState'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/approval:
+    post:
+      summary: 'Approve a plan of opening balances. With any threshold for a second operator, two operators must send it'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: APPROVE_IMPORT
+      parameters:
+        - {name: plan, in: query, required: true, description: 'The [root](import.md#the-requests) of the batches'' tree', schema: {type: string, pattern: '^[0-9A-Fa-f]{32}$'}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ImportAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/balances:
+    post:
+      summary: 'Credit a batch of an approved plan, once for each account and asset. If the engine rejects a row, the others stay'
+      description: 'Roles: ADMIN. Moves value: no.'
+      x-roles: [ADMIN]
+      x-scope: custody
+      x-moves-value: never
+      x-action: IMPORT_BALANCES
+      parameters:
+        - {name: name, in: query, required: true, description: 'The import''s name', schema: {type: string, maxLength: 16}}
+        - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,asset,amount`, separated by semicolons', schema: {type: string}}
+        - {name: proof, in: query, description: 'The batch''s siblings in the plan''s tree, from the leaf up', schema: {type: string, pattern: '^([0-9A-Fa-f]{32})+$'}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ImportAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/addresses:
+    post:
+      summary: 'Give accounts their deposit addresses. If the engine rejects a row, the others stay'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: IMPORT_ADDRESSES
+      parameters:
+        - {name: rows, in: query, required: true, description: 'Up to 500 of `accountId,network,address,tag`, separated by semicolons', schema: {type: string}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ImportAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/import/cutoffs:
+    post:
+      summary: 'Refuse these accounts'' deposits up to a time, because their imported balances include them'
+      description: 'Roles: ADMIN. Moves value: [two operators](admin.md#two-operators).'
+      x-roles: [ADMIN]
+      x-scope: custody
+      x-moves-value: uncounted
+      x-action: IMPORT_CUTOFFS
+      parameters:
+        - {name: rows, in: query, required: true, description: 'Up to 500 account ids, separated by semicolons', schema: {type: string}}
+        - {name: arrivalSeconds, in: query, required: true, description: 'Unix time, at most a day ahead; replaces an earlier cutoff', schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: Success, content: {application/json: {schema: {$ref: '#/components/schemas/ImportAct'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  # end generated paths
 components:
   securitySchemes:
-    apiKey: {type: apiKey, in: header, name: X-MBX-APIKEY}
+    apiKey: {type: apiKey, in: header, name: X-MBX-APIKEY, description: 'The signed parameter `apiKey` can replace the header'}
     token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'The access token of an operator who requested ADMIN at login. The request needs no signature'}
   parameters:
     cluster:
@@ -2219,6 +1707,11 @@ components:
       required: true
       description: Milliseconds or microseconds since 1970
       schema: {type: integer, format: int64}
+    nonce:
+      name: nonce
+      in: query
+      description: Actions with the same account, endpoint and nonce are the same request, however often they are signed
+      schema: {type: string, pattern: '^[a-zA-Z0-9-_]{1,64}$'}
     recvWindow:
       name: recvWindow
       in: query
@@ -2251,6 +1744,15 @@ components:
       properties:
         code: {type: integer}
         msg: {type: string}
+    Operator:
+      type: object
+      additionalProperties: false
+      required: [accountId, permissions, cluster]
+      properties:
+        accountId: {type: integer}
+        permissions: {type: array, items: {type: string}}
+        cluster: {type: string, description: Empty without a Coordinator.}
+    Assets: {type: array, items: {$ref: '#/components/schemas/Asset'}}
     Asset:
       type: object
       additionalProperties: false
@@ -2261,6 +1763,7 @@ components:
         scale: {type: integer}
         formerNames: {type: array, items: {type: string}, description: Oldest first. Only a renamed asset has them}
     AssetPreview:
+      description: What would be created
       type: object
       additionalProperties: false
       required: [asset, assetId, scale, exists, ceilings]
@@ -2301,6 +1804,7 @@ components:
         symbolId: {type: integer}
         status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
         delistTime: {type: integer, description: When a spot market was or will be delisted}
+    Symbols: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
     Symbol:
       type: object
       additionalProperties: false
@@ -2335,6 +1839,7 @@ components:
         maxNumOrderLists: {type: integer}
         maxPosition: {$ref: '#/components/schemas/Decimal'}
     SymbolPreview:
+      description: What would be created
       type: object
       additionalProperties: false
       required: [ceilings, roundsNotional, symbol, symbolId, status, baseAsset, quoteAsset, priceScale, quantityScale, makerFee, takerFee, tickSize, minPrice, maxPrice, stepSize, minQty, maxQty, minNotional, maxNotional, bidMultiplierUp, bidMultiplierDown, askMultiplierUp, askMultiplierDown, maxNumOrders, priceRange, maxNumAlgoOrders, maxNumIcebergOrders, maxNumOrderLists, maxPosition]
@@ -2449,6 +1954,7 @@ components:
         makerFee: {$ref: '#/components/schemas/Decimal'}
         takerFee: {$ref: '#/components/schemas/Decimal'}
         tradeGroupId: {type: integer, format: int64}
+    FeeTiers: {description: Ordered by tier, type: array, items: {$ref: '#/components/schemas/FeeTier'}}
     FeeTier:
       type: object
       additionalProperties: false
@@ -2508,6 +2014,7 @@ components:
         free: {$ref: '#/components/schemas/Decimal'}
         locked: {$ref: '#/components/schemas/Decimal'}
     TransferAct:
+      description: The transfer is in transit
       type: object
       additionalProperties: false
       required: [act, accountId, asset, amount, to, number, position, audit]
@@ -2568,6 +2075,7 @@ components:
               assetId: {type: integer}
               symbolId: {type: integer}
     TransferResults:
+      description: The results from the log. For shortfalls, a result for each one, in order
       type: object
       additionalProperties: false
       required: [act, results, audit]
@@ -2587,6 +2095,7 @@ components:
               units: {type: integer, format: int64, description: The amount that was SENT}
               state: {type: string, enum: [SENT, CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, CONFLICT, REPEATED]}
     Shortfalls:
+      description: Up to 150 shortfalls, each handed out once; none if the request reports results
       type: object
       additionalProperties: false
       required: [act, audit, shortfalls]
@@ -2644,6 +2153,7 @@ components:
               wasRefused: {type: boolean}
               time: {type: integer, description: In milliseconds}
     MoveAnswer:
+      description: The symbol's migration state, according to the log
       type: object
       additionalProperties: false
       required: [act, role, move, hash, parts, copied, copier, reason, cluster, audit]
@@ -2660,6 +2170,7 @@ components:
         position: {type: integer, description: The position in the command log}
         audit: {type: integer, description: The line number in the audit log}
     MoveRows:
+      description: The symbol's migration state, according to the log
       type: object
       additionalProperties: false
       required: [role, move, hash, parts, copied, copier, reason, cluster, position, rows, after, place, more, process]
@@ -2686,7 +2197,7 @@ components:
       properties:
         accountId: {type: integer}
         status: {type: string, enum: [ACTIVE, DISABLED]}
-        openOrders: {type: integer}
+        openOrders: {type: integer, description: 'Counted up to 1,000; moreOpenOrders flags the rest'}
         moreOpenOrders: {type: boolean}
         feeTier: {type: integer, description: '0: none'}
         volume: {type: integer, format: int64, description: The volume traded in the 30 days before today, in whole units}
@@ -2704,6 +2215,7 @@ components:
         asset: {type: string}
         free: {$ref: '#/components/schemas/Decimal'}
         locked: {$ref: '#/components/schemas/Decimal'}
+    AuditLines: {type: array, items: {$ref: '#/components/schemas/AuditLine'}}
     AuditLine:
       type: object
       additionalProperties: false
@@ -2725,6 +2237,7 @@ components:
         reason: {type: string}
         notWritten: {type: integer}
         hash: {type: string}
+    CustodyTermsList: {type: array, items: {$ref: '#/components/schemas/CustodyTerms'}}
     CustodyTerms:
       type: object
       additionalProperties: false

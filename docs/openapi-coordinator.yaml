@@ -8,9 +8,7 @@ info:
     the audit log before they take effect. Trading does not depend on the Coordinator, because nodes and clients keep the last
     map.
 
-    The Coordinator also forwards these endpoints of openapi-admin.yaml, under /coordinator/v1: custody/* to the custody cluster;
-    deposit, withdrawal, assets, GET account, account/overview, funds, funds/collection, risk, ledger and trial-balance to the cluster
-    in `cluster` (default: the custody cluster); symbols to the cluster in `cluster`, or to the owner of `symbol`.
+    The Coordinator also forwards the endpoints of openapi-admin.yaml, under /coordinator/v1, as their `x-scope` says.
     They, and the actions for all clusters, accept the same roles as on a node.
 servers:
   - url: http://127.0.0.1:8060

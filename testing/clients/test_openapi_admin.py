@@ -1,12 +1,13 @@
 """Compares docs/openapi-admin.yaml with the running exchange: every operation with every parameter,
-and every response with its schema."""
+and every response with its schema. No operation may read a parameter that the document lacks."""
 
 import base64
 import json
+import re
 import struct
 
 import pytest
-from documents import OPENAPI_ADMIN, check, open_objects, operations, resolve, validator
+from documents import OPENAPI_ADMIN, ROOT, check, open_objects, operations, resolve, validator
 from exchange import Exchange
 from openapi_spec_validator import validate
 from opening_plan import leaf, node
@@ -17,6 +18,14 @@ FILTERS = {"tickSize": "0.01", "minPrice": "0.01", "maxPrice": "100000", "stepSi
            "maxNotional": "1000000", "bidMultiplierUp": "5", "bidMultiplierDown": "0.2", "askMultiplierUp": "5", "askMultiplierDown": "0.2", "maxNumOrders": 200, "priceRange": "0.03",
            "maxNumAlgoOrders": 5, "maxNumIcebergOrders": 5, "maxNumOrderLists": 20, "maxPosition": "9000"}
 FEES = {"makerFee": "-0.0001", "takerFee": "0.0005"}
+MAX_PARAMETERS = 64  # of a request
+
+
+def possible_names():
+    """Returns every word that the code behind the admin API has in quotes, and that could be a parameter's name."""
+    files = [*(ROOT / "src/admin").rglob("*"), *(ROOT / "src/gateway/ledger").iterdir(), *(ROOT / "src/gateway/api").glob("authorization.*")]
+    text = "".join(file.read_text() for file in files if file.suffix in (".h", ".cc"))
+    return set(re.findall(r'"([a-z][A-Za-z0-9]*)"', text)) - {"apiKey"}  # the security scheme describes that one
 
 
 def test_the_document_is_valid_and_strict():
@@ -32,19 +41,38 @@ class Caller:
         self.rest = rest
         self.operations = {(method.upper(), path.removeprefix("/admin/v1/")): operation for method, path, operation in operations(OPENAPI_ADMIN)}
         self.tried = {}
+        self.possible_names = possible_names()
 
     def parameters_of(self, operation):
         return {one["name"]: one for one in (resolve(each, OPENAPI_ADMIN) for each in self.operations[operation]["parameters"])}
 
+    def assert_reads_nothing_else(self, operation, valid):
+        """Adds undocumented names to a valid request. The exchange must reject it, and count only the valid parameters as read."""
+        method, name = operation
+        others = sorted(self.possible_names - set(self.parameters_of(operation)))
+        count = len(valid) + 1  # with the signature
+
+        def are_unread(names):
+            # One name is certainly unknown, so that the request never executes.
+            extra = dict.fromkeys([*names, "no_such_name"], "1")
+            response = self.rest.call(method, f"/admin/v1/{name}", valid | extra | {"timestamp": now_ms()}, signed=True)
+            return f"read '{count}' parameter(s) but was sent '{count + len(extra)}'" in response.text
+
+        assert are_unread([]), f"{operation} does not reject an unknown parameter"
+        room = MAX_PARAMETERS - count - 1
+        for names in (others[start:start + room] for start in range(0, len(others), room)):
+            assert are_unread(names), f"{operation} reads {[one for one in names if not are_unread([one])]}: add that to admin_endpoint.cc"
+
     def __call__(self, method, name, status=200, /, **parameters):
         operation = (method, name)
-        parameters = {"timestamp": now_ms(), "signedRoute": f"{method} /admin/v1/{name}"} | parameters
+        parameters = {"timestamp": now_ms(), "nonce": str(now_ms()), "recvWindow": 60_000, "signedRoute": f"{method} /admin/v1/{name}"} | parameters
         documented = self.parameters_of(operation)
         if status == 200:
             assert {key for key, one in documented.items() if one.get("required")} <= set(parameters) | {"signature"}, operation
             for key, value in parameters.items():
                 assert validator(documented[key]["schema"], DOCUMENT).is_valid(value), (operation, key, value)
             self.tried.setdefault(operation, {"signature"}).update(parameters)
+            self.assert_reads_nothing_else(operation, parameters)
         response = self.rest.call(method, f"/admin/v1/{name}", parameters, signed=True)
         assert response.status_code == status, f"{operation} {parameters}: {response.text}"
         spec = resolve(self.operations[operation]["responses"][str(status)], OPENAPI_ADMIN)
@@ -61,12 +89,15 @@ def venue():
 
 def walk_markets(call):
     asset = {"asset": "SOL", "scale": 8, "assetId": 9, "supply": "6e8", "usdPrice": "150", "stepSize": "0.001"}
-    symbol = {"symbol": "SOLUSDT", "baseAsset": "SOL", "quoteAsset": "USDT", "price": "150", "priceScale": 2, "quantityScale": 3, "symbolId": 7, "status": "HALT"}
+    symbol = {"symbol": "SOLUSDT", "baseAsset": "SOL", "quoteAsset": "USDT", "price": "150", "priceScale": 2, "quantityScale": 3, "symbolId": 7,
+              "status": "HALT", "market": "SPOT"}
     call("GET", "preview/asset", **asset)
     call("GET", "preview/symbol", **symbol, baseScale=8, quoteScale=8, **FILTERS, **FEES)
     call("POST", "asset", **asset)
     call("POST", "asset", 409, asset="SOL", scale=8)
+    assert "'cluster'" in call("POST", "symbol", 400, **symbol, cluster="B")["msg"]  # a standalone exchange belongs to no cluster
     call("POST", "symbol", **symbol, **FILTERS, **FEES)
+    call.tried["POST", "symbol"].add("cluster")
     call("POST", "symbol", 404, symbol="NONEUSDT", baseAsset="NONE", quoteAsset="USDT", priceScale=2, quantityScale=3)
     call("PUT", "symbol/status", symbol="SOLUSDT", status="TRADING")
     call("PUT", "symbol/status", symbol="SOLUSDT", status="AUCTION")
@@ -272,5 +303,4 @@ def test_every_operation_matches_its_schema(venue):
     assert {line["kind"] for line in lines} == {"INTENT", "DONE", "REFUSED", "ATTEMPT"}
     for method, name in call.operations:
         call(method, name, 400, recvWindow=60001)
-        call.tried[method, name].add("recvWindow")
         assert call.tried[method, name] >= set(call.parameters_of((method, name))), f"{method} {name}: a parameter was never sent"

@@ -57,6 +57,7 @@ SUITES = {
     "etcd_test": rest(),
     "store_test": rest(),
     "sequencer_aeron_test": rest(),
+    "admin_doc_test": quick(),
     "scenarios_test": quick(),
     "fix_orders_test": quick(),
     "funding_test": quick(),

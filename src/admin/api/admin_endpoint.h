@@ -1,4 +1,4 @@
-// The table of admin endpoints, which docs/openapi-admin.yaml must match.
+// The table of admin endpoints. described_endpoint.h has their parameters and descriptions.
 #pragma once
 
 #include <cstdint>
