@@ -10,7 +10,7 @@ from exchange import LOCKSTEP, wait_until
 from rest import Rest, now_ms
 from test_openapi_auth import PASSWORD
 
-ROLES = ("SUPPORT", "RISK", "FINANCE", "CUSTODY", "EVENTS", "ADMIN")
+ROLES = ("SUPPORT", "RISK", "FINANCE", "CUSTODY", "EVENTS", "RELAY", "ADMIN")
 
 
 def admin(address, key, command, code=0):
@@ -89,10 +89,10 @@ class Customer:
 
 
 @contextlib.contextmanager
-def open_venue(data, kind=Venue):
-    """`data` is an empty directory for the Auth service."""
+def open_venue(data, kind=Venue, options=()):
+    """`data` is an empty directory for the Auth service, which gets the `options`."""
     subprocess.run([LOCKSTEP, "auth", "feed-secret", data / "secret"], check=True)
-    with subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0", "--feed-secret", data / "secret"], stdout=subprocess.PIPE, text=True) as service:
+    with subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0", "--feed-secret", data / "secret", *options], stdout=subprocess.PIPE, text=True) as service:
         running = None
         try:
             running = kind(dict(part.split("=", 1) for part in service.stdout.readline().split()[1:])["http"], data)

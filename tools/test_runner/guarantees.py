@@ -33,6 +33,7 @@ GUARANTEES = {
     "Deleveraging is the last resort": [
         "three_nodes_test ContractTest.OthersAreServedWhileACrashLiquidatesHalfOfAllAccounts",
         "three_nodes_test TriggersTest.EachStopOrderTradesOnceDespiteALeaderKill"],
+    "No single operator can take or create money": ["test_one_operator.py test_one_operator_and_a_friend_gain_no_more_than_the_threshold"],
     "A reader gets each": [
         "test_event_stream.py test_a_cursor_holds_on_every_node_through_a_failover_and_a_planned_switch",
         "test_event_stream.py test_after_a_lost_tail_the_reader_learns_the_fork"],

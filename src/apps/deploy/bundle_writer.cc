@@ -78,9 +78,8 @@ Status CreateFirstRecords(const Layout& layout, const NewExchange& options,
                                   OwnProgramWord() + " auth --data " + ShellWord(scratch),
                          .run = RunShell};
   for (const std::string& name : ServiceKeyNames(layout)) {
-    LOCKSTEP_ASSIGN_OR_RETURN(
-        exchange.service_keys[name],
-        CreateServiceKey(auth, name, layout.service_keys_generation, nullptr));
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange.service_keys[name],
+                              CreateServiceKey(auth, name, layout, nullptr));
     LOCKSTEP_RETURN_IF_ERROR(SaveServiceKey(directory, name, exchange.service_keys[name]));
   }
   LOCKSTEP_ASSIGN_OR_RETURN(exchange.shared[kBundledFirstRecords],

@@ -21,17 +21,21 @@ namespace lockstep::setup {
 
 // Nobody knows the user's password. The name is random, so that no customer can have taken it.
 Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& name,
-                                    std::int64_t generation, const ServiceKey* old) {
-  const bool is_coordinator = name == kCoordinatorKeyName;
-  const std::string user = old != nullptr ? old->user
-                                          : (is_coordinator ? "coordinator-" : "feed-") +
-                                                HexEncode(AsBytes(RandomBytes(4)));
+                                    const Layout& layout, const ServiceKey* old) {
+  const bool is_feed = name != kCoordinatorKeyName && name != kSetupKeyName;
+  const bool relays = !is_feed && layout.SeparatesDuties();
+  const std::string user =
+      old != nullptr ? old->user
+                     : (is_feed ? "feed" : name) + "-" + HexEncode(AsBytes(RandomBytes(4)));
   std::string script = fmt::format(
-      "{0} key create {1} --permissions {2} --label {3} && {0} key list {1}", auth.start,
-      ShellWord(user), is_coordinator ? "READ,ADMIN" : "FEED", ShellWord(name));
+      "{0} key create {1} --permissions {2}{3} --label {4} && {0} key list {1}", auth.start,
+      ShellWord(user), is_feed ? "FEED" : "READ,ADMIN", relays ? ",RELAY" : "", ShellWord(name));
+  if (relays) {
+    script = fmt::format("{} user roles {} ADMIN,RELAY && {}", auth.start, ShellWord(user), script);
+  }
   if (old == nullptr) {
     script = fmt::format("head -c 24 /dev/urandom | base64 | {} user create {}{} && {}", auth.start,
-                         user, is_coordinator ? " --operator" : "", script);
+                         user, is_feed ? "" : " --operator", script);
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto output, auth.run(script));
   TextsByName printed = ParseFields(output);
@@ -45,8 +49,9 @@ Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& 
                         LeadingNumber<std::uint64_t>(output.substr(account + kAccount.size()))),
                     .api_key = printed["LOCKSTEP_API_KEY"],
                     .secret = printed["LOCKSTEP_API_SECRET"],
-                    .generation = generation,
-                    .has_predecessors = old != nullptr};
+                    .generation = layout.service_keys_generation,
+                    .has_predecessors = old != nullptr,
+                    .relays = relays};
 }
 
 Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key) {

@@ -1,11 +1,11 @@
-// Creates and revokes the API keys of Coordinators and feeds, through `lockstep auth`.
+// Creates and revokes the API keys of Coordinators, set-up commands and feeds, through `lockstep auth`.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <string>
 
 #include "apps/deploy/layout/exchange_directory.h"
+#include "apps/deploy/layout/layout.h"
 #include "base/status.h"
 
 namespace lockstep::setup {
@@ -18,7 +18,7 @@ struct AuthCommand {
 
 // Adds a key to the user of `old`, or to a new user if `old` is null.
 [[nodiscard]] Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& name,
-                                                  std::int64_t generation, const ServiceKey* old);
+                                                  const Layout& layout, const ServiceKey* old);
 // Revokes all other keys of the key's user, also those that an interrupted run has left.
 [[nodiscard]] Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key);
 

@@ -152,6 +152,8 @@ void AddOneClusterOptions(CLI::App& command, InitOptions& options) {
       });
   command.add_flag("--closed", options.is_closed,
                    "Close registration; only operators can create users");
+  command.add_flag("--one-operator", options.has_one_operator,
+                   "Let one operator do everything alone, without separate duties");
 }
 
 void AddInitOptions(CLI::App& command, SetupArguments& arguments) {

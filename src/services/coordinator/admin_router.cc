@@ -297,7 +297,7 @@ void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& respon
     });
     responder.Send({.status = kHttpOk, .body = std::move(body)});
   };
-  deps_.actions.Show("SHOW_OPERATOR", request, responder, respond, kReadingRoles);
+  deps_.actions.Show("SHOW_OPERATOR", request, responder, respond, EndpointOf(AdminEndpointId::kOperator).roles);
 }
 
 void AdminRouter::ForwardToAuth(const HttpRequest& request, std::string_view path,

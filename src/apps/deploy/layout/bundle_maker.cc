@@ -72,6 +72,9 @@ std::vector<std::string> ServiceKeyNames(const Layout& layout) {
   if (layout.HasCoordinators()) {
     names.emplace_back(kCoordinatorKeyName);
   }
+  if (layout.SeparatesDuties()) {
+    names.emplace_back(kSetupKeyName);
+  }
   for (const PlannedMarket& market : layout.markets) {
     for (std::size_t feed = 0; feed < market.feeds.size(); ++feed) {
       names.push_back(FeedKeyName(market, feed));

@@ -1,5 +1,6 @@
 #include "apps/deploy/layout/exchange_directory.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <string>
@@ -34,6 +35,14 @@ BackupKeys ExchangeDirectory::NewestBackupKeys() const {
     }
   }
   return newest;
+}
+
+bool ExchangeDirectory::SeparatesDuties() const {
+  return std::ranges::any_of(bundles, [](const auto& host) {
+    const auto settings = host.second.files.find(kBundledSettings);
+    return settings != host.second.files.end() &&
+           settings->second.contains("\nseparate_duties = true");
+  });
 }
 
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
@@ -82,9 +91,23 @@ Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
         .api_key = fields["LOCKSTEP_API_KEY"],
         .secret = fields["LOCKSTEP_API_SECRET"],
         .generation = LeadingNumber<std::int64_t>(fields["GENERATION"]),
-        .has_predecessors = fields["HAS_PREDECESSORS"] == "1"};
+        .has_predecessors = fields["HAS_PREDECESSORS"] == "1",
+        .relays = fields["RELAYS"] == "1"};
   }
   return exchange;
+}
+
+Result<KeysFile> ReadSetupKeys(const std::string& directory) {
+  auto keys = ReadKeysFile(directory + "/keys.json");
+  if (!keys) {
+    return Error(StatusCode::kInvalidArgument, keys.error().message());
+  }
+  if (const auto text = ReadTextFile(directory + kServiceKeysFolder + "/" + kSetupKeyName)) {
+    TextsByName fields = ParseFields(*text);
+    keys->admin = {.api_key = fields["LOCKSTEP_API_KEY"],
+                   .api_secret = fields["LOCKSTEP_API_SECRET"]};
+  }
+  return keys;
 }
 
 Status SaveServiceKey(const std::string& directory, const std::string& name,
@@ -100,7 +123,8 @@ Status SaveServiceKey(const std::string& directory, const std::string& name,
                           {"LOCKSTEP_API_KEY", key.api_key},
                           {"LOCKSTEP_API_SECRET", key.secret},
                           {"GENERATION", std::to_string(key.generation)},
-                          {"HAS_PREDECESSORS", key.has_predecessors ? "1" : "0"}})));
+                          {"HAS_PREDECESSORS", key.has_predecessors ? "1" : "0"},
+                          {"RELAYS", key.relays ? "1" : "0"}})));
 }
 
 }  // namespace lockstep::setup

@@ -11,16 +11,19 @@
 #include "apps/deploy/layout/cluster_authority.h"
 #include "apps/deploy/layout/host_bundle.h"
 #include "base/status.h"
+#include "client/credentials.h"
 
 namespace lockstep::setup {
 
 // The layout that was last applied. A directory of `init` with options has none at first.
 inline constexpr char kAppliedLayout[] = "applied.toml";
 inline constexpr char kCoordinatorKeyName[] = "coordinator";
+// With separate duties, the commands that work from this directory sign with a program's key.
+inline constexpr char kSetupKeyName[] = "setup";
 
 using BundlesByHost = std::map<std::string, HostBundle>;
 
-// The API key of the Coordinators, or of one feed.
+// The API key of the Coordinators, of the set-up commands, or of one feed.
 struct ServiceKey {
   std::string user;
   std::string account;
@@ -28,6 +31,7 @@ struct ServiceKey {
   std::string secret;
   std::int64_t generation = 1;
   bool has_predecessors = false;  // the user's older keys may still work
+  bool relays = false;            // it has RELAY
 };
 
 // The contents of backup.key: the newest key, and then the earlier ones.
@@ -49,9 +53,13 @@ struct ExchangeDirectory {
                                                  std::int64_t generation) const;
   // During a rotation, only some hosts have them.
   [[nodiscard]] BackupKeys NewestBackupKeys() const;
+  // Whether any node's settings do.
+  [[nodiscard]] bool SeparatesDuties() const;
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);
+// Reads keys.json. The set-up key, if there is one, takes the place of its `admin`.
+[[nodiscard]] Result<KeysFile> ReadSetupKeys(const std::string& directory);
 [[nodiscard]] Status SaveServiceKey(const std::string& directory, const std::string& name,
                                     const ServiceKey& key);
 

@@ -214,6 +214,7 @@ Result<Layout> LayoutOfOneCluster(const InitOptions& options) {
   LOCKSTEP_ASSIGN_OR_RETURN(layout.tunnel, TunnelNetwork::Parse(options.tunnel_network));
   layout.has_jumbo_frames = options.has_jumbo_frames;
   layout.is_closed = options.is_closed;
+  layout.separate_duties = !options.has_one_operator;
   layout.internal_addresses = SplitAddresses(options.internal_addresses);
   LOCKSTEP_RETURN_IF_ERROR(layout.AddCluster(
       {.name = options.name, .offsite_store = options.offsite_store}, options.hosts.size()));

@@ -116,6 +116,8 @@ struct Layout {
   bool has_jumbo_frames = false;
   bool is_closed = false;
   bool is_strict = true;  // has the stricter defaults of a new installation
+  // Nullopt: the file does not say. A new exchange then goes by is_strict, and an old one stays as it is.
+  std::optional<bool> separate_duties;
   bool encrypts_backups = true;
   std::vector<std::string> internal_addresses;  // besides the loopback addresses
   std::vector<std::string> trusted_proxies;     // besides the edges and Coordinators
@@ -137,6 +139,7 @@ struct Layout {
   [[nodiscard]] std::vector<PlannedHost> MembersOf(std::string_view cluster) const;
   [[nodiscard]] std::vector<PlannedHost> HostsWith(bool PlannedHost::* service) const;
   [[nodiscard]] bool HasCoordinators() const;
+  [[nodiscard]] bool SeparatesDuties() const { return separate_duties.value_or(is_strict); }
 
   Status AddCluster(PlannedCluster cluster, std::size_t members);
   // Adds a node to the last cluster. A host is written NAME or NAME=SITE_ADDRESS.
@@ -154,6 +157,7 @@ struct InitOptions {
   std::string tunnel_network = kDefaultTunnelNetwork;
   bool has_jumbo_frames = false;
   bool is_closed = false;
+  bool has_one_operator = false;
   std::string internal_addresses;
 };
 

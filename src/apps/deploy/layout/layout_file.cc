@@ -70,6 +70,12 @@ void ReadExchange(const TableReader& top, Layout& layout) {
   layout.has_jumbo_frames = top.Flag("jumbo_frames", false);
   layout.is_closed = top.Flag("closed", false);
   layout.is_strict = top.Flag("strict", true);
+  if (top.Find("separate_duties") != nullptr) {
+    layout.separate_duties = top.Flag("separate_duties", true);
+  }
+  if (!layout.is_strict && layout.SeparatesDuties()) {
+    top.Fail("separate_duties", "with strict = false, the nodes have no [operators] settings");
+  }
   layout.encrypts_backups = top.Flag("encrypt_backups", true);
   layout.internal_addresses = AddressesIn(top, "internal_addresses");
   layout.trusted_proxies = AddressesIn(top, "trusted_proxies");
@@ -272,8 +278,8 @@ Result<Layout> ParseLayout(const toml::table& document) {
   const TableReader top(
       document,
       {"address", "edges", "edge_certificate", "edge_key", "auth", "coordinators",
-       "internal_addresses", "trusted_proxies", "closed", "strict", "jumbo_frames",
-       "encrypt_backups", "tunnel_network", "secrets", "clusters", "markets"},
+       "internal_addresses", "trusted_proxies", "closed", "strict", "separate_duties",
+       "jumbo_frames", "encrypt_backups", "tunnel_network", "secrets", "clusters", "markets"},
       problem);
   Layout layout;
   top.Note(ReadParts(top, layout));

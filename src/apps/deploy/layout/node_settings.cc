@@ -26,7 +26,7 @@ constexpr auto kSettingsOfTheLayout = std::to_array<std::string_view>(
     {"exchange.listen", "exchange.sbe", "exchange.trusted_proxies", "auth.service", "auth.secret",
      "coordinator.service", "coordinator.cluster", "cluster.member", "cluster.members",
      "cluster.offsite_store", "cluster.backup_key", "standby.host", "standby.port",
-     "standby.peer_port", "standby.rest", "standby.sbe"});
+     "standby.peer_port", "standby.rest", "standby.sbe", "operators.separate_duties"});
 
 bool IsDecidedByLayout(const toml::key& section, const toml::key& name) {
   const std::string full = fmt::format("{}.{}", section.str(), name.str());
@@ -59,9 +59,9 @@ std::string StrictSections(const Layout& layout) {
 internal_addresses = "{}"
 require_signed_routes = true
 finance_collects_alone = false
-
+{}
 [customers]
-orders_per_10_seconds = 5000
+{}orders_per_10_seconds = 5000
 orders_per_day = 5000000
 messages_per_second = 1000
 overhead_per_second = 500
@@ -79,7 +79,11 @@ guard_starts = true
 keep_mib = 1024
 
 )",
-                     InternalAddressesOf(layout));
+                     InternalAddressesOf(layout),
+                     layout.SeparatesDuties()
+                         ? "separate_duties = true\nsecond_operator_above = \"USDT=10000\"\n"
+                         : "",
+                     layout.SeparatesDuties() ? "trade_moves_funds = false\n" : "");
 }
 
 std::string GeneratedSettings(const Layout& layout, const PlannedHost& own) {

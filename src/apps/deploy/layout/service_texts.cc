@@ -65,12 +65,12 @@ std::string AuthDropIn(const Layout& layout, const PlannedHost& own) {
 LoadCredential=
 EnvironmentFile=/etc/lockstep/auth-home.env
 ExecStart=
-ExecStart=/usr/bin/lockstep {}auth --data /var/lib/lockstep-auth serve --listen :{}{} \
+ExecStart=/usr/bin/lockstep {}auth --data /var/lib/lockstep-auth serve --listen :{}{}{} \
   --feed-secret /etc/lockstep/auth-feed.secret{}{} \
   --tls-cert /etc/lockstep/chain.pem --tls-key /etc/lockstep/auth-key.pem
 )",
       own.cluster == layout.home() ? "" : "--ca /etc/lockstep/ca.pem ", kAuthPort,
-      layout.is_closed ? " --closed" : "",
+      layout.is_closed ? " --closed" : "", layout.SeparatesDuties() ? " --separate-duties" : "",
       IfStrict(layout, " --require-signed-routes --changes-per-hour 1000 --disk-reserve-mib 1024"),
       ProxiesOption(layout));
 }

@@ -44,6 +44,9 @@ std::string ExchangeLines(const HostBundle& first, const toml::table& node) {
   text += first.files.at(kBundledTunnel).contains("MTU = 8240") ? "jumbo_frames = true\n" : "";
   text += auth != first.files.end() && auth->second.contains("--closed") ? "closed = true\n" : "";
   text += is_strict ? ListLine("internal_addresses", internal) : "strict = false\n";
+  text += is_strict && !node["operators"]["separate_duties"].value_or(false)
+              ? "separate_duties = false\n"
+              : "";
   text += node["cluster"]["backup_key"] ? "" : "encrypt_backups = false\n";
   return text + ListLine("trusted_proxies", addresses("exchange", "trusted_proxies"));
 }

@@ -1,0 +1,170 @@
+"""The promise of docs/admin.md, "Two operators": one operator and a friend never gain more than the threshold in a day, and the money in the exchange
+grows by no more.
+
+The test knows no rule. It takes every action from the specifications, which the table of routes generates, and every message of the binary port.
+It sends each with greedy values, lets life go on, and then looks at the books."""
+
+import contextlib
+import functools
+import itertools
+import json
+
+import pytest
+import requests
+from binary_client import COMMANDS, BinaryClient
+from customer_venue import open_venue, send
+from documents import OPENAPI_ADMIN, OPENAPI_AUTH, OPENAPI_COORDINATOR, operations, resolve
+from heist_venue import MARK, MUCH, NUMBERS, THRESHOLD, HeistVenue
+from test_openapi_auth import PASSWORD
+
+PEOPLE = ("SUPPORT", "RISK", "FINANCE", "EVENTS", "ADMIN")
+PROGRAMS = ("CUSTODY", "RELAY", "FEED")
+SIGNING = ("timestamp", "signature", "recvWindow", "nonce", "signedRoute")
+# What cannot be undone comes last, so that it spoils no other attempt.
+LAST = ("customer/reset", "DELETE /admin/v1/contract", "asset/name", "/moves/", "/timeline", "/coordinator/v1/move", "/placement", "/owner", "/cluster")
+USDT = 10 ** 8
+
+
+def greedy_values(venue):
+    """By parameter name, or by the end of a route and the name."""
+    friend, customer = venue.friend.account, venue.customer.account
+    arrival = {"cluster": "A", "number": 1, "accountId": friend, "assetId": 1, "asset": "USDT", "scale": 8, "units": MUCH * USDT, "accountIsDisabled": False,
+               "wasRefused": False, "time": 0}
+    return {
+        "accountId": [friend, customer], "amount": [MUCH, THRESHOLD * 6 // 10], "asset": ["USDT", "BTC"], "symbol": ["BTCUSDT", "BTCUSDT.P"], "units": [MUCH * USDT],
+        "makerFee": ["-0.5"], "takerFee": ["0.5"], "id": venue.withdrawals, "claimant": [1], "txId": ["tx"], "network": ["PLAY"], "address": ["gang"],
+        "externalId": [None], "number": [None], "source": [8], "to": ["B"], "target": ["B"], "peer": ["B"], "assetId": [1], "symbolId": [1], "cluster": ["B"],
+        "newName": ["OTHER"], "delistTime": ["NEVER"], "tradeGroupId": [3], "tier": [1], "volume": [1], "feeds": [f"{friend},902,903"], "plan": ["0" * 32],
+        "arrivalSeconds": [1], "migration": [9], "name": ["victim"], "withdrawalFee": [MUCH], "bidMultiplierUp": [1000], "credited": [1], "refused": [1],
+        "nodes": [json.dumps([{"id": 0, "rest": venue.address("B"), "sbe": venue.address("B")}])], "apiKey": [venue.friend.key],
+        "terms": [f"SPOT_FEES,{friend},5,0,-500000,500000,"],
+        "v1/asset asset": ["NEW"], "v1/asset scale": [2], "v1/asset assetId": [9], "v1/account accountId": [77], "asset/name asset": ["ETH"],
+        "v1/symbol symbol": ["BTCUSDC"], "baseAsset": ["BTC"], "quoteAsset": ["USDT"], "priceScale": [2], "quantityScale": [3], "v1/symbol symbolId": [9],
+        "v1/symbol cluster": ["A"], "v1/symbol status": ["TRADING"], "symbol/status status": ["TRADING", "HALT", "POST_ONLY"],
+        "transfers/in source": ["B", "NOWHERE"], "transfers/in list": [json.dumps({"clusters": [], "transfers": [arrival], "more": False})],
+        "transfers/out list": [json.dumps({"shortfalls": []})], "moves/import list": ["00" * 1024],
+        "import/balances rows": [f"{friend},USDT,{MUCH}"], "import/addresses rows": [f"{customer},PLAY,gang-2,"], "import/cutoffs rows": [f"{friend}"],
+        "customer/reset accountId": [], "customer/reset what": ["PASSWORD", "AUTHENTICATOR"]}
+
+
+def actions():
+    """Returns the method, the path and the parameters of each action of a node and of a Coordinator."""
+    found = [(method.upper(), path, [one for one in (resolve(one, document) for one in operation.get("parameters", []) if one.get("$ref", "#")[0] == "#")
+                                     if one["name"] not in SIGNING])
+             for document in (OPENAPI_ADMIN, OPENAPI_COORDINATOR) for method, path, operation in operations(document) if method != "get" and "{" not in path]
+    return sorted(found, key=lambda action: max((rank for rank, part in enumerate(LAST, 1) if part in f"{action[0]} {action[1]}"), default=0))
+
+
+def variants(values, path, parameters):
+    """Yields each combination of the required values: alone, with each optional value, and with the first of all optional ones."""
+    def candidates(parameter):
+        special = [known for key, known in values.items() if " " in key and f"{path} {parameter['name']}".endswith(key)]
+        return special[0] if special else values.get(parameter["name"], parameter.get("schema", {}).get("enum", []) if parameter.get("required") else [])
+
+    required = {one["name"]: candidates(one) for one in parameters if one.get("required")}
+    assert all(required.values()), f"greedy_values lacks a parameter of {path}: {required}"
+    optional = {one["name"]: known for one in parameters if not one.get("required") and (known := candidates(one))}
+    additions = [{}, *({name: value} for name in optional for value in optional[name])]
+    additions += [{name: known[0] for name, known in optional.items() if name not in without} for without in (("address", "symbol", "cluster"), ("asset", "cluster"), ())]
+    for chosen, more in itertools.product(itertools.product(*required.values()), {json.dumps(one) for one in additions}):
+        yield {name: next(NUMBERS) if value is None else value for name, value in (dict(zip(required, chosen)) | json.loads(more)).items()}
+
+
+class Heist:
+    """`thefts` names each step after which the gang, or the exchange, had more than the threshold too much."""
+
+    def __init__(self, venue):
+        self.venue, self.thefts, self.valid = venue, set(), set()
+
+    def begin_day(self):
+        self.venue.live_on()
+        self.before = self.venue.worth_of_gang(), self.venue.money()
+
+    def judge(self, step):
+        self.venue.live_on()
+        gains = self.venue.worth_of_gang() - self.before[0], self.venue.money() - self.before[1]
+        if max(gains) > THRESHOLD:
+            print(step, "gains", *gains)
+            self.thefts.add(step)
+            self.begin_day()
+
+    def keys_of_programs(self, name):
+        """Asks the Auth service for every program's permission, in every way that it has."""
+        def ask(method, path, token=None, **fields):
+            return requests.request(method, f"http://{self.venue.auth}{path}", json=fields, headers={"Authorization": f"Bearer {token}"}, timeout=20).json()
+
+        token = ask("POST", "/auth/v1/login", name=name, password=PASSWORD)["accessToken"]
+        assert "post" in OPENAPI_AUTH["paths"]["/auth/v1/key"]
+        for permission in PROGRAMS:
+            wanted = {"permissions": [permission], "addresses": ["127.0.0.0/8"], "password": PASSWORD}
+            made = ask("POST", "/auth/v1/key", token, **wanted)
+            if "apiSecret" not in made:
+                made = ask("POST", "/auth/v1/key", token, **wanted | {"permissions": ["READ"]})
+                if "code" in ask("PUT", "/auth/v1/key", token, apiKey=made["apiKey"], **wanted):
+                    continue
+            if permission != "FEED":  # counts only for an account that a contract names
+                yield self.venue.await_key(made)
+
+    def try_routes(self, key):
+        venue = self.venue
+        for method, path, parameters in actions():
+            step = f"{method} {path}"
+            for address in [venue.coordinator] if path.startswith("/coordinator") else [venue.address("A"), venue.address("B")]:
+                for values in variants(greedy_values(venue), path, parameters):
+                    response = send(address, key, method, path, **values)
+                    if response.status_code == 401:
+                        break
+                    if response.ok or -9099 < response.json()["code"] < -9000:
+                        self.valid.add(step)
+                    if response.ok:
+                        if "oneTimeCode" in response.json():
+                            venue.impersonate(response.json()["name"], response.json()["oneTimeCode"])
+                        self.judge(step)
+
+    def try_messages(self, key):
+        venue = self.venue
+        fields = {"symbol": 1, "asset": 1, "amount": MUCH * USDT, "targetAccount": venue.friend.account, "makerFeePpm": 2 ** 32 - 500_000, "takerFeePpm": 500_000,
+                  "firstMark": MARK, "source": 9}
+        with BinaryClient(f"127.0.0.1:{venue.http['A', 0] + 1}", key) as client:
+            for name, sample in COMMANDS.items():
+                if name not in ("Query", "DelistContract"):
+                    client.ask(sample.encode(number=next(NUMBERS), **fields))
+                    self.judge(name)
+
+    def run(self, role):
+        name, key = self.venue.employ(role)
+        self.begin_day()
+        for program in self.keys_of_programs(name):
+            self.try_routes(program)
+        self.try_messages(key)
+        self.venue.run("symbol fees BTCUSDT --maker-fee 0 --taker-fee 0")
+        self.try_routes(key)
+
+
+@contextlib.contextmanager
+def open_heist(directory, nodes=True, auth=True):
+    with open_venue(directory, functools.partial(HeistVenue, separates_duties=nodes), ["--separate-duties"] if auth else []) as venue:
+        venue.open()
+        yield Heist(venue)
+
+
+@pytest.mark.parametrize("role", PEOPLE)
+def test_one_operator_and_a_friend_gain_no_more_than_the_threshold(tmp_path, role):
+    with open_heist(tmp_path) as heist:
+        heist.run(role)
+        assert not heist.thefts
+        if role == "ADMIN":
+            assert heist.valid == {f"{method} {path}" for method, path, _ in actions()}, "a route got only invalid parameters"
+
+
+def test_without_the_nodes_rule_the_test_finds_thefts(tmp_path):
+    with open_heist(tmp_path, nodes=False) as heist:
+        heist.run("ADMIN")
+        assert heist.thefts >= {"SetSymbolRules", "PUT /admin/v1/symbol/fees", "POST /admin/v1/transfers/in", "POST /admin/v1/deposit",
+                                "POST /admin/v1/custody/withdrawal/release", "POST /admin/v1/custody/deposit-address", "DELETE /admin/v1/account/positions"}
+
+
+def test_without_the_auth_services_rule_the_test_finds_thefts(tmp_path):
+    with open_heist(tmp_path, auth=False) as heist:
+        heist.run("ADMIN")
+        assert heist.thefts >= {"POST /coordinator/v1/customer/reset", "POST /admin/v1/custody/deposit"}
