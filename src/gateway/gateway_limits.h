@@ -61,6 +61,9 @@ struct GatewayLimits {
   // (symbol, kind) pairs per session: enough for every kind of every symbol.
   std::size_t max_subscriptions = 1'024;
 
+  // Whether TRADE suffices for a ChangeHolding that moves funds. REST always needs TRANSFER.
+  bool trade_moves_funds = true;
+
   // Refuses Deposit and Withdraw, because only the admin API asks for a second operator.
   bool adjustments_need_admin_api = false;
   // Likewise refuses every admin command that can move value.

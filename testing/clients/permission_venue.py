@@ -22,6 +22,8 @@ internal_addresses = "127.0.0.9"
 require_signed_routes = true
 [limits]
 weight_per_minute = 0
+[customers]
+trade_moves_funds = false
 """
 EVERYTHING = PERMISSIONS + ROLES
 SECRET = "owners-secret"  # a part of the owner's client order ids and withdrawal address

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import requests
-from binary_client import REQUEST_ID, SAMPLES, BinaryClient, error_of
+from binary_client import COMMANDS, REQUEST_ID, SAMPLES, BinaryClient, error_of
 from exchange import wait_until
 from fix_client import limit_order, unique_name
 from fix_exchange import LOGIN, FixExchange
@@ -210,6 +210,18 @@ def test_auth_changes_are_limited_by_choice_and_revocations_never(tmp_path: Path
         session.headers["Authorization"] = f"Bearer {exchange.token}"
         assert any(session.post(f"http://{exchange.address}/auth/v1/key", json={"label": 1}).json()["code"] == -9107 for _ in range(1_001)) == bool(settings)
         exchange.auth("DELETE", f"key?apiKey={key['apiKey']}")
+
+
+@pytest.mark.parametrize("settings", ["", "[customers]\ntrade_moves_funds = false\n"])
+def test_trade_alone_moves_funds_on_the_binary_port_unless_the_operator_forbids_it(tmp_path: Path, settings: str) -> None:
+    leverage, margin, wallet, fund = 8, 11, 12, 13
+    with start(tmp_path, settings, "--auth") as exchange:
+        exchange.new_account({})
+        for permissions, denied in ((["TRADE"], {wallet, fund} if settings else set()), (["TRANSFER"], {leverage, margin})):
+            key = exchange.auth("POST", "key", {"permissions": permissions})
+            with BinaryClient(exchange.binary_address, {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}) as client:
+                errors = {change: error_of(client.ask(COMMANDS["ChangeHolding"].encode(change=change))[-1]) for change in (leverage, margin, wallet, fund)}
+            assert {change: error for change, error in errors.items() if error} == dict.fromkeys(denied, "PERMISSION_DENIED")
 
 
 def test_the_auth_service_keeps_the_reserve_of_the_disk_for_logins_and_revocations(tmp_path: Path) -> None:

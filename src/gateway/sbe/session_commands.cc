@@ -21,6 +21,7 @@
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/permissions.h"
 #include "protocol/rules.h"
 #include "protocol/sessions.h"
 #include "protocol/text/order_limit_text.h"
@@ -81,6 +82,10 @@ std::string_view WhyDenied(std::span<std::byte> command, AccountId account,
     return services.limits.adjustments_need_admin_api && AdjustsBalance(template_id)
                ? "credits and debits may need a second operator: use the admin API"
                : "";
+  }
+  if (!services.limits.trade_moves_funds &&
+      (SendersOf(command).customer & ~permissions & kPermissionTransfer) != 0) {
+    return "this key lacks the TRANSFER permission";
   }
   if (CustomerMaySend(command, permissions)) {
     return {};

@@ -115,6 +115,7 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
       {"customers", "disk_reserve_mib", count(customers.disk_reserve_mib, 0, kMaxRate)},
       {"customers", "auth_changes_per_hour", count(customers.auth_changes_per_hour, 0, kMaxRate)},
       {"customers", "share_market_streams", setting::Flag(customers.shares_market_streams)},
+      {"customers", "trade_moves_funds", setting::Flag(binary.trade_moves_funds)},
       {"customers", "market_makers", setting::AccountIds(customers.market_makers)},
       {"customers", "market_maker_factor", count(customers.market_maker_factor, 1, 10'000)},
       {"limits", "binary_connections", count(binary.max_connections, 16, 1'000'000)},
