@@ -50,6 +50,9 @@ class ActiveStore final : public RecordStore {
     return backend_->MayLackRevocations();
   }
   [[nodiscard]] Result<std::optional<std::uint64_t>> Room() override { return backend_->Room(); }
+  [[nodiscard]] Result<bool> HasFunds(std::span<const std::uint64_t> accounts) override {
+    return backend_->HasFunds(accounts);
+  }
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override {
     return backend_->PollInterval();
   }

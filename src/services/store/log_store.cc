@@ -3,18 +3,33 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
 #include <memory>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <string>
 #include <string_view>
 #include <thread>
 #include <utility>
+#include <vector>
 
+#include "auth/crypto/master_key.h"
 #include "base/assert.h"
+#include "base/clock.h"
+#include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "engine/state/record_batch.h"
+#include "engine/state/record_terms.h"
 #include "net/http_request.h"
+#include "services/store/record_messages.h"
+#include "services/store/record_store.h"
 
 namespace lockstep {
 namespace {
@@ -251,6 +266,12 @@ Result<bool> LogStore::MayLackRevocations() {
 Result<std::optional<std::uint64_t>> LogStore::Room() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Call({}));
   return response.next;
+}
+
+Result<bool> LogStore::HasFunds(std::span<const std::uint64_t> accounts) {
+  const std::string ids(reinterpret_cast<const char*>(accounts.data()), accounts.size_bytes());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Call({.bytes = ids}));
+  return !response.records.empty();
 }
 
 std::chrono::milliseconds LogStore::PollInterval() const { return std::chrono::milliseconds(100); }

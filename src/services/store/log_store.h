@@ -56,6 +56,7 @@ class LogStore final : public RecordStore {
   [[nodiscard]] Result<std::uint64_t> Server() override;
   [[nodiscard]] Result<bool> MayLackRevocations() override;
   [[nodiscard]] Result<std::optional<std::uint64_t>> Room() override;
+  [[nodiscard]] Result<bool> HasFunds(std::span<const std::uint64_t> accounts) override;
   [[nodiscard]] std::chrono::milliseconds PollInterval() const override;
   [[nodiscard]] Status Commit(std::span<const RecordWrite> writes) override;
 

@@ -23,7 +23,7 @@ inline constexpr std::size_t kUploadBytes = std::size_t{48} << 10U;
 
 struct RecordRequest {
   enum class Kind : std::uint8_t {
-    kPoint,    // checks `point`
+    kPoint,    // checks `point`, and the funds of the uint64 account ids in `bytes`
     kRead,     // `name`, unless the client has its `point.version`
     kList,     // the prefix `name`, after the name in `bytes`
     kChanged,  // the prefix `name`, after `point.version`
@@ -62,7 +62,9 @@ struct RecordResponse {
   // For a list, the version of the last record examined, or 0 at the end. For a commit, how many
   // bytes of the batch the node has. For a point, RecordStore::Room.
   std::uint64_t next = 0;
-  std::string records = {};  // writes as in record_batch.h, with the records' versions
+  // Writes as in record_batch.h, with the records' versions. For a point, the id of the first account
+  // that has funds; an older node leaves it empty.
+  std::string records = {};
 };
 
 [[nodiscard]] MasterKey RecordSecret(const MasterKey& members_secret);

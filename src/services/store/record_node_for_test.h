@@ -15,8 +15,10 @@
 #include "base/clock.h"
 #include "base/event_sink.h"
 #include "base/limits.h"
+#include "client/command_builder.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/ActivateRules.h"
+#include "lockstep_sbe/Withdraw.h"
 #include "net/io_thread.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
@@ -76,6 +78,19 @@ class RecordNode {
   void Step(const TimelineRequest& step) {
     std::array<std::byte, limits::kMaxCommandBytes> buffer{};
     Apply(EncodeTimelineStep(step, buffer));
+  }
+  // Gives a new account one unit of an asset.
+  void Fund(std::uint64_t account) {
+    CommandBuilder commands = CommandBuilder::WithoutRequestIds();
+    Apply(commands.CreateAsset(1, "USDT", 8));
+    Apply(commands.CreateAccount(account));
+    Apply(commands.Deposit(account, 1, 1, account, 1));
+  }
+  void TakeFundsOf(std::uint64_t account) {
+    std::array<std::byte, kMessageHeaderBytes + sbe::Withdraw::sbeBlockLength()> command{};
+    auto withdrawal = Encode<sbe::Withdraw>(command.data(), command.size());
+    withdrawal.targetAccount(account).asset(1).amount(1).source(account).number(2);
+    Apply(command);
   }
   void BeginTimeline() { Step({.kind = sbe::TimelineStepKind::BEGIN, .timeline = 1}); }
 

@@ -3,12 +3,17 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <ranges>
+#include <string_view>
 
+#include "base/strong_id.h"
 #include "engine/matching_engine.h"
 #include "engine/state/record_batch.h"
 #include "engine/state/record_table.h"
+#include "engine/state/record_terms.h"
 #include "protocol/rules.h"
+#include "services/store/record_messages.h"
 
 namespace lockstep {
 namespace {
@@ -72,6 +77,19 @@ void ReadRecordTable(const RecordTable& table, const RecordRequest& request,
   }
 }
 
+// Returns the bytes of the first id in `ids` whose account has funds; empty: none has.
+std::string_view FindFundedAccount(const MatchingEngine& engine, std::string_view ids) {
+  std::uint64_t id = 0;
+  for (ids = ids.substr(0, kExaminedPerPage * sizeof(id)); ids.size() >= sizeof(id);
+       ids.remove_prefix(sizeof(id))) {
+    std::memcpy(&id, ids.data(), sizeof(id));
+    if (engine.IsFunded(AccountId(id))) {
+      return ids.substr(0, sizeof(id));
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& request,
@@ -90,6 +108,7 @@ RecordResponse ReadRecords(const MatchingEngine& engine, const RecordRequest& re
   if (request.kind == RecordRequest::Kind::kPoint) {
     const std::uint64_t limit = (std::uint64_t{capacity_mib} << 20U) / 4 * 3;  // for kAddition
     response.next = limit - std::min(used, limit);
+    response.records = FindFundedAccount(engine, request.bytes);
   }
   return response;
 }

@@ -74,6 +74,11 @@ class RecordStore {
   [[nodiscard]] virtual Result<bool> MayLackRevocations() { return false; }
   // The bytes that additions may still take; nullopt: only the disk limits the store.
   [[nodiscard]] virtual Result<std::optional<std::uint64_t>> Room() { return std::nullopt; }
+  // Whether the cluster whose log holds the store has funds of any of these accounts. False for any
+  // other store, which has no priorities either.
+  [[nodiscard]] virtual Result<bool> HasFunds(std::span<const std::uint64_t> /*accounts*/) {
+    return false;
+  }
   // How often a service may look for the commits of other processes.
   [[nodiscard]] virtual std::chrono::milliseconds PollInterval() const {
     return std::chrono::milliseconds(20);
