@@ -3,11 +3,20 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "auth/crypto/base64.h"
+#include "auth/crypto/ed25519.h"
 #include "auth/permission_names.h"
+#include "protocol/permissions.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
@@ -31,12 +40,29 @@ std::string HeaderOf(std::string_view key_id) {
   }));
 }
 
+// Nobody can ask for these, so they are not among the names of permission_names.h.
+constexpr std::array<std::pair<std::string_view, std::uint32_t>, 2> kHeldScopes = {
+    {{"CANCEL", kPermissionCancel}, {"REDUCE", kPermissionReduce}}};
+
+std::string ScopeOf(std::uint32_t permissions) {
+  std::string scope = PermissionText(permissions, ' ');
+  for (const auto& [name, bit] : kHeldScopes) {
+    if ((permissions & bit) != 0) {
+      scope.append(scope.empty() ? "" : " ").append(name);
+    }
+  }
+  return scope;
+}
+
 // Ignores permissions that this version does not know.
 std::uint32_t PermissionsIn(std::string_view scope) {
   std::uint32_t permissions = 0;
   while (!scope.empty()) {
     const std::size_t end = std::min(scope.find(' '), scope.size());
     permissions |= PermissionNamed(scope.substr(0, end));
+    for (const auto& [name, bit] : kHeldScopes) {
+      permissions |= name == scope.substr(0, end) ? bit : 0U;
+    }
     scope.remove_prefix(std::min(end + 1, scope.size()));
   }
   return permissions;
@@ -76,7 +102,7 @@ std::string TokenText(std::string_view key_id, const TokenClaims& claims) {
     json.Field("sub", claims.user);
     json.Field("sid", claims.session);
     json.Field("account", claims.account.value());
-    json.Field("scope", PermissionText(claims.permissions, ' '));
+    json.Field("scope", ScopeOf(claims.permissions));
     json.Field("iat", claims.issued_s);
     json.Field("nbf", claims.issued_s);
     json.Field("exp", claims.expires_s);

@@ -2,6 +2,19 @@
 
 #include <sodium.h>
 
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "auth/crypto/hmac.h"
+#include "auth/key_map.h"
+#include "auth/key_store.h"
+#include "auth/token.h"
 #include "base/assert.h"
 #include "base/time_units.h"
 
@@ -78,7 +91,7 @@ std::optional<TokenBearer> TokenTable::FindBearer(std::string_view token,
     return std::nullopt;
   }
   auto record = ToKeyRecord(*claims);
-  // A refresh can only remove permissions, so of two tokens from the same second, the one with fewer permissions is the newer.
+  // Of two tokens from the same second, the newer one lacks a permission: WITHDRAW, or those of a hold.
   if (known == sessions_.end() || known->second.forget_ns < record->expires_ns ||
       (known->second.forget_ns == record->expires_ns &&
        (known->second.record->permissions & ~record->permissions) != 0)) {

@@ -1,13 +1,27 @@
 #include "gateway/binance/api_core.h"
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <utility>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/authorization.h"
 #include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
+#include "gateway/api/endpoint.h"
+#include "gateway/api/leader_router.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/api/signed_text.h"
 #include "gateway/binance/cross_loop_reply.h"
 #include "gateway/binance/futures/documented_parameters.h"
+#include "gateway/binance/owner_loops.h"
+#include "gateway/binance/paced_calls.h"
 #include "gateway/shares/customer_share.h"
+#include "net/http_request.h"
 #include "net/io_thread.h"
+#include "protocol/permissions.h"
 
 namespace lockstep {
 namespace {
@@ -40,10 +54,12 @@ std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reade
                                            const CredentialHeaders& headers) {
   const bool cancels =
       call.endpoint->security == Security::kTrade && call.endpoint->method == HttpMethod::kDelete;
-  const AccessRequirements required{.permissions = RequiredPermissions(call.endpoint->security),
-                                    .endpoint = static_cast<std::uint64_t>(call.endpoint->id),
-                                    .peer = call.peer,
-                                    .any_of = cancels ? kPermissionCancel : 0};
+  const bool may_close = call.endpoint->id == EndpointId::kFuturesPlace;
+  const AccessRequirements required{
+      .permissions = RequiredPermissions(call.endpoint->security),
+      .endpoint = static_cast<std::uint64_t>(call.endpoint->id),
+      .peer = call.peer,
+      .any_of = (cancels ? kPermissionCancel : 0U) | (may_close ? kPermissionReduce : 0U)};
   const bool by_logon = call.logon != nullptr && text.signature.empty() && text.api_key.empty();
   auto identity =
       call.endpoint->security == Security::kKey && !by_logon

@@ -1,8 +1,11 @@
 #include "gateway/binance/futures/futures_order_parameters.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 
+#include "base/int128.h"
+#include "base/power_of_ten.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "gateway/api/api_call.h"
@@ -14,6 +17,7 @@
 #include "gateway/binance/futures/algo_enum_names.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/order_option_names.h"
+#include "protocol/contract_mark.h"
 #include "protocol/contracts.h"
 #include "protocol/order_attributes.h"
 #include "protocol/reference_data.h"
@@ -221,6 +225,30 @@ PlaceRequest ReadFuturesOrder(ParameterReader& reader, const ApiCall& call) {
   static_cast<void>(reader.Boolean("priceProtect"));
   CheckRules(reader, request.attributes);
   return request;
+}
+
+// No order can reopen the position, so all closing orders together lose at most this part of its
+// value. A resting order would drift away from the mark.
+bool ConfineToClosing(PlaceRequest& request, const ContractMark& mark) {
+  constexpr std::int64_t kMaxLossOneIn = 1'000;
+  if (!OnlyReduces(request) || request.time_in_force == sbe::TimeInForce::GTC ||
+      request.attributes.peg != 0 || mark.mark == 0 || mark.is_stale) {
+    return false;
+  }
+  const SymbolInfo& contract = *request.symbol;
+  const std::int64_t step_ticks = std::max<std::int64_t>(contract.filters.tick_multiple, 1);
+  const Int128 step = Int128{step_ticks} * PowerOfTen(kContractScale - contract.price_scale);
+  const Int128 allowance = mark.mark / kMaxLossOneIn;
+  const bool is_buy = request.side == sbe::Side::BUY;
+  const Int128 steps =
+      is_buy ? (mark.mark + allowance) / step : (mark.mark - allowance + step - 1) / step;
+  const auto worst_ticks = static_cast<std::int64_t>(steps * step_ticks);
+  if (request.type == sbe::OrderType::MARKET ||
+      (is_buy ? request.price > worst_ticks : request.price < worst_ticks)) {
+    request.price = worst_ticks;
+  }
+  request.type = sbe::OrderType::LIMIT;
+  return true;
 }
 
 PlaceRequest ReadAlgoOrder(ParameterReader& reader, const ApiCall& call) {

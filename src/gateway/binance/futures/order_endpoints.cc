@@ -17,6 +17,7 @@
 #include "gateway/binance/futures/futures_order_parameters.h"
 #include "history/api/history.h"
 #include "protocol/contracts.h"
+#include "protocol/permissions.h"
 #include "protocol/reference_data.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_writer.h"
@@ -50,10 +51,24 @@ bool WasOutsideBand(const CommandOutcome& outcome) {
 }  // namespace
 
 void FuturesOrderEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
-  const PlaceRequest request = ReadFuturesOrder(reader, call);
-  if (ValidateParameters(call, reader)) {
-    Submit(call, request);
+  PlaceRequest request = ReadFuturesOrder(reader, call);
+  if (!ValidateParameters(call, reader)) {
+    return;
   }
+  if ((call.identity.permissions & kPermissionTrade) != 0) [[likely]] {
+    return Submit(call, request);
+  }
+  // REDUCE has admitted the request. It stands for TRADE in this one order, once that is confined.
+  if (!ConfineToClosing(request, state_.MarkOf(request.symbol->id))) {
+    ApiError error = MakeError(ErrorKind::kRejectedApiKey);
+    error.message =
+        "An operator has reset this login. Until the hold ends, it can only reduce a position with "
+        "a MARKET, IOC or FOK order, while the contract has a current mark price.";
+    return call.Reject(error);
+  }
+  ApiCall confined = call;
+  confined.identity.permissions |= kPermissionTrade;
+  Submit(confined, request);
 }
 
 void FuturesOrderEndpoints::PlaceAlgo(const ApiCall& call, ParameterReader& reader) {
