@@ -332,6 +332,68 @@ paths:
         '409': {$ref: '#/components/responses/Refused'}
         '429': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /auth/v1/customer/lift-hold:
+    post:
+      operationId: liftHold
+      summary: End the hold after another operator's reset. Needs SUPPORT or ADMIN, without RELAY, CUSTODY and FEED
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - {name: name, in: query, description: Send either this or accountId, schema: {$ref: '#/components/schemas/Name'}}
+        - {name: accountId, in: query, schema: {type: integer}}
+      responses:
+        '200':
+          description: The user has no hold. The next login or refresh has all its permissions
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [act, name, withdrawalsHeldUntil]
+                properties:
+                  act: {type: string, enum: [LIFT_HOLD]}
+                  name: {$ref: '#/components/schemas/Name'}
+                  withdrawalsHeldUntil: {type: integer, description: '0, unless withdrawals were also suspended for another reason'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /auth/v1/customer/grant:
+    post:
+      operationId: grantToKey
+      summary: Give a user's key the permissions of a program. Needs ADMIN, without RELAY, CUSTODY and FEED
+      description: The first operator gets 409 with -9119. The key changes when another operator sends the same parameters within 24 hours
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - {name: name, in: query, description: The key's owner. Send either this or accountId, schema: {$ref: '#/components/schemas/Name'}}
+        - {name: accountId, in: query, schema: {type: integer}}
+        - {name: key, in: query, required: true, description: The apiKey, schema: {type: string}}
+        - {name: permissions, in: query, required: true, description: 'RELAY, CUSTODY or FEED, separated by commas', schema: {type: string}}
+      responses:
+        '200':
+          description: The key has the permissions
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [act, name, apiKey, permissions]
+                properties:
+                  act: {type: string, enum: [GRANT]}
+                  name: {$ref: '#/components/schemas/Name'}
+                  apiKey: {type: string}
+                  permissions: {type: string, description: 'All permissions of the key, separated by commas'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /auth/v1/import:
     get:
       operationId: showUsersForImport
@@ -532,7 +594,7 @@ components:
     Permissions:
       type: array
       minItems: 1
-      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED, WITHDRAW, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS]}
+      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED, WITHDRAW, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS, RELAY]}
     Addresses:
       type: array
       maxItems: 50
@@ -573,9 +635,10 @@ components:
         name: {$ref: '#/components/schemas/Name'}
         createdAt: {$ref: '#/components/schemas/Time'}
         isOperator: {type: boolean}
-        roles: {type: array, items: {type: string, enum: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS]}}
+        roles: {type: array, items: {type: string, enum: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS, RELAY]}}
         hasAuthenticator: {type: boolean}
         recoveryCodesLeft: {type: integer}
+        heldUntil: {type: integer, description: 'The end of the hold after an operator''s reset, in milliseconds. Absent if there was none, or it was lifted'}
         accounts:
           type: array
           minItems: 1

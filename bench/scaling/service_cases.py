@@ -46,6 +46,9 @@ def new_user(run: CaseRunner) -> None:
     spare = call("POST /auth/v1/key")["apiKey"]
     call("PUT /auth/v1/key", apiKey=spare, label="spare")
     call("DELETE /auth/v1/key", apiKey=call("POST /auth/v1/key/rotation", apiKey=spare)["apiKey"])
+    feed = call("POST /auth/v1/key", permissions=["FEED"], password=PASSWORD)["apiKey"]
+    run.call("POST /auth/v1/customer/grant", "operator", name=login["name"], key=feed, permissions="FEED")
+    call("DELETE /auth/v1/key", apiKey=feed)
     key = call("POST /auth/v1/key", permissions=["READ", "TRADE", "TRANSFER"], password=PASSWORD)
     venue.keys["user"] = {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}
     public_key = SESSION_KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
@@ -68,6 +71,7 @@ def new_user(run: CaseRunner) -> None:
     run.call("GET /auth/v1/import", "operator", after=moved)
     reset = run.call("POST /auth/v1/customer/reset", "support", name=moved, what="PASSWORD")
     call("POST /auth/v1/password", name=moved, oneTimeCode=reset["oneTimeCode"], newPassword=PASSWORD)
+    run.call("POST /auth/v1/customer/lift-hold", "operator", name=moved)
 
 
 def nodes(rest: str, sbe: str) -> str:

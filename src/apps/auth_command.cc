@@ -21,11 +21,17 @@
 #include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/os/plain_text.h"
+#include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "node/services/auth_server.h"
 #include "sequencer/directory_lock.h"
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/auth_service.h"
+#include "services/auth/key_service.h"
+#include "services/auth/user_records.h"
+#include "services/auth/user_service.h"
 #include "services/store/open_store.h"
 
 namespace lockstep {
@@ -100,10 +106,10 @@ void PrintUser(const User& user) {
     accounts.append(accounts.empty() ? "" : ",").append(std::to_string(account.id));
   }
   const std::string roles = user.roles == 0 ? "" : " roles=" + PermissionText(user.roles, ',');
-  std::printf("%s accounts=%s keys=%zu sessions=%zu authenticator=%s%s%s\n", user.name.c_str(),
+  std::printf("%s accounts=%s keys=%zu sessions=%zu authenticator=%s%s%s%s\n", user.name.c_str(),
               accounts.c_str(), user.keys.size(), user.sessions.size(),
-              user.totp_secret.empty() ? "no" : "yes",
-              user.is_operator ? " OPERATOR" : roles.c_str(), user.is_disabled ? " DISABLED" : "");
+              user.totp_secret.empty() ? "no" : "yes", user.is_operator ? " OPERATOR" : "",
+              roles.c_str(), user.is_disabled ? " DISABLED" : "");
 }
 
 // The command line has validated the names; NONE has no bit.
@@ -350,7 +356,8 @@ void AddUserCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
   CLI::App& create =
       with_name(Add(group, arguments, exit_code, "create",
                     "Create a user; reads the password from standard input", CreateUser));
-  create.add_flag("--operator", arguments->is_operator, "Give the user all roles, including ADMIN");
+  create.add_flag("--operator", arguments->is_operator,
+                  "Give the user ADMIN, and with it all roles but RELAY");
   add_roles(create, "--roles");
   CLI::App& roles =
       with_name(Add(group, arguments, exit_code, "roles",
@@ -432,6 +439,10 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
       .add_option("--changes-per-hour", arguments->server.users.attempts.changes_per_hour,
                   "Maximum changes to one user's keys and accounts; default: no limit")
       ->envname("LOCKSTEP_AUTH_CHANGES_PER_HOUR");
+  serve
+      .add_flag("--separate-duties", arguments->server.users.separates_duties,
+                "Hold a customer's funds after a reset; RELAY, CUSTODY and FEED take two operators")
+      ->envname("LOCKSTEP_SEPARATE_DUTIES");
   serve.add_flag("--closed", arguments->is_closed,
                  "Close registration; only operators can create users");
   AddUserCommands(auth, arguments, exit_code);

@@ -36,11 +36,12 @@ class Installation:
         wait_until(lambda: fetch(url))
         return self.processes[-1]
 
-    def start_auth(self):
-        return self._serve(f"http://{self.auth_address}/healthz", "auth", "--data", self.store, "serve", "--listen", self.auth_address, "--feed-secret", self.directory / "secret")
+    def start_auth(self, *options):
+        return self._serve(f"http://{self.auth_address}/healthz", "auth", "--data", self.store, "serve", "--listen", self.auth_address, "--feed-secret", self.directory / "secret",
+                           *options)
 
-    def start_exchange(self):
-        process = self._serve(f"http://{self.address}/api/v3/depth?symbol=BTCUSDT", "exchange", "--dev", "--config", self.settings, "--data", self.directory / "data")
+    def start_exchange(self, *options):
+        process = self._serve(f"http://{self.address}/api/v3/depth?symbol=BTCUSDT", "exchange", "--dev", "--config", self.settings, "--data", self.directory / "data", *options)
         self.operator = json.loads((self.directory / "data/dev-keys.json").read_text())["admin"]
         return process
 

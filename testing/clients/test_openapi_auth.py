@@ -39,8 +39,9 @@ def test_the_document_matches_the_endpoint_table():
 def service():
     with tempfile.TemporaryDirectory(prefix="lockstep-auth-") as data:
         subprocess.run([LOCKSTEP, "auth", "--data", data, "user", "create", "sam", "--roles", "SUPPORT"], input=PASSWORD + "\n", text=True, check=True)
-        subprocess.run([LOCKSTEP, "auth", "--data", data, "user", "create", "olga", "--operator"], input=PASSWORD + "\n", text=True, check=True)
-        process = subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0"], stdout=subprocess.PIPE, text=True)
+        for name in ("olga", "oscar"):
+            subprocess.run([LOCKSTEP, "auth", "--data", data, "user", "create", name, "--operator"], input=PASSWORD + "\n", text=True, check=True)
+        process = subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0", "--separate-duties"], stdout=subprocess.PIPE, text=True)
         ready = dict(part.split("=", 1) for part in process.stdout.readline().split()[1:])
         yield ready["http"]
         process.terminate()
@@ -128,6 +129,19 @@ def walk_import(call):
     call("resetCustomer", 409, name="erin", what="AUTHENTICATOR")
 
 
+def walk_two_operators(call, api_key):
+    """Begins with the token of olga, who has reset erin."""
+    erin, sam = (call("showCustomer", name=name) for name in ("erin", "sam"))
+    assert erin["heldUntil"] > time.time() * 1000
+    call("liftHold", 409, name="erin")
+    call("grantToKey", 409, name="sam", key=api_key, permissions="FEED")
+    call.token = call("logIn", name="oscar", password=PASSWORD, permissions=["ADMIN"])["accessToken"]
+    for customer in ({"name": "erin"}, {"accountId": erin["accounts"][0]["accountId"]}):
+        call("liftHold", **customer)
+    for customer in ({"name": "sam"}, {"accountId": sam["accounts"][0]["accountId"]}):
+        assert call("grantToKey", **customer, key=api_key, permissions="FEED")["permissions"] == "READ,FEED,SUPPORT"
+
+
 def test_every_operation_matches_its_schema(service):
     call = Caller(service)
     created = call("register", name="Alice", password=PASSWORD)
@@ -154,6 +168,7 @@ def test_every_operation_matches_its_schema(service):
     call("changeKey", apiKey=strong, permissions=["READ", "SUPPORT"], password=PASSWORD)
     call("rotateKey", apiKey=strong, password=PASSWORD)
     walk_import(call)
+    walk_two_operators(call, strong)
     call.token = own_token
     call("changePassword", password=PASSWORD, newPassword=PASSWORD + "!", code=codes.pop())
     sessions = call("showSessions")["sessions"]

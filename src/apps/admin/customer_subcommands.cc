@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/operator_client.h"
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
@@ -150,19 +151,20 @@ std::shared_ptr<CustomerChoice> AddCustomerChoice(CLI::App& command) {
   return choice;
 }
 
-void AddResetCommand(const AdminBuilder& build, CLI::App& group, const char* name, const char* help,
-                     const char* what) {
+// `route` is the last part of the path under /auth/v1/customer.
+CLI::App& AddAuthServiceCommand(const AdminBuilder& build, CLI::App& group, const char* name,
+                                const char* help, const std::string& route) {
   CLI::App& command = *group.add_subcommand(name, help);
-  build.Calls(command, [given = build.arguments(), choice = AddCustomerChoice(command), what] {
+  build.Calls(command, [given = build.arguments(), choice = AddCustomerChoice(command), route] {
     const bool is_number = !choice->is_name && ParseExact<std::uint64_t>(choice->customer);
     OperatorClient client(choice->auth.empty() ? given->http : choice->auth,
                           FindOperatorKey(given->keys));
-    RestParameters parameters;
-    parameters.Add(is_number ? "accountId" : "name", choice->customer).Add("what", what);
-    auto response = client.Send(RestMethod::kPost, "/auth/v1/customer/reset", parameters);
+    RestParameters parameters = given->ToRequest();
+    parameters.Add(is_number ? "accountId" : "name", choice->customer);
+    auto response = client.Send(RestMethod::kPost, "/auth/v1/customer/" + route, parameters);
     if (response && response->status == kNoSuchPathStatus && choice->auth.empty() &&
         !HasErrorCode(response, kNoSuchUserCode)) {
-      response = client.Send(RestMethod::kPost, "/coordinator/v1/customer/reset", parameters);
+      response = client.Send(RestMethod::kPost, "/coordinator/v1/customer/" + route, parameters);
       if (response && response->status == kNoSuchPathStatus &&
           !HasErrorCode(response, kNoSuchUserCode)) {
         return FailCommand("admin", given->http + " has no Auth service; name one with --auth");
@@ -170,6 +172,7 @@ void AddResetCommand(const AdminBuilder& build, CLI::App& group, const char* nam
     }
     return PrintAdminResponse(*given, response, AdminView::kAction);
   });
+  return command;
 }
 
 CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const char* name,
@@ -207,10 +210,21 @@ void AddCustomerSubcommands(const AdminBuilder& build) {
                      ForEachAccount(RestMethod::kDelete, "/admin/v1/account/orders"));
   AddCustomerCommand(build, group, "close-positions", "Close all futures positions at the market",
                      ForEachAccount(RestMethod::kDelete, "/admin/v1/account/positions"));
-  AddResetCommand(build, group, "reset-password",
-                  "End the password and all sessions, and print a one-time code", "PASSWORD");
-  AddResetCommand(build, group, "reset-authenticator",
-                  "Remove the authenticator, and end all sessions", "AUTHENTICATOR");
+  build.Fixed(AddAuthServiceCommand(build, group, "reset-password",
+                                    "End the password and all sessions, and print a one-time code",
+                                    "reset"),
+              "what", "PASSWORD");
+  build.Fixed(AddAuthServiceCommand(build, group, "reset-authenticator",
+                                    "Remove the authenticator, and end all sessions", "reset"),
+              "what", "AUTHENTICATOR");
+  AddAuthServiceCommand(build, group, "lift-hold", "End the hold after another operator's reset",
+                        "lift-hold");
+  CLI::App& grant = AddAuthServiceCommand(
+      build, group, "grant", "Give a user's key the permissions of a program; takes two operators",
+      "grant");
+  build.Option(grant, "--key", "key", "The apiKey", true);
+  build.Option(grant, "--permissions", "permissions", "RELAY, CUSTODY or FEED, separated by commas",
+               true);
 }
 
 }  // namespace lockstep

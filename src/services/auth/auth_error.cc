@@ -2,9 +2,13 @@
 
 #include <array>
 #include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
 
 #include "auth/key_hold.h"
 #include "gateway/error_table.h"
+#include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -38,6 +42,8 @@ constexpr std::array kRows = {
     Row{AuthErrorKind::kOnHold, 503, -9113, kOnHoldText},
     Row{AuthErrorKind::kWrongOneTimeCode, 401, -9118,
         "The name or the one-time code is wrong, or the code is used or has expired."},
+    Row{AuthErrorKind::kNeedsOtherOperator, 409, -9119,
+        "Nothing has changed yet: another operator must {}."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");

@@ -14,25 +14,26 @@ namespace lockstep {
 
 // "{}" in a text stands for the argument of MakeAuthError.
 enum class AuthErrorKind : std::uint8_t {
-  kBadRequest,        // -9101 {what is wrong}
-  kNameTaken,         // -9102
-  kWrongLogin,        // -9103: unknown user or wrong password; the response does not say which
-  kCodeNeeded,        // -9104
-  kWrongCode,         // -9105
-  kNotLoggedIn,       // -9106
-  kTooManyAttempts,   // -9107
-  kNotAllowed,        // -9108 {why}
-  kNotFound,          // -9109 {what}
-  kTooMany,           // -9110 {how many of what}
-  kConflict,          // -9111 {the current state}
-  kBusy,              // -9112
-  kStoreFailed,       // -9113
-  kNoSuchEndpoint,    // -9114
-  kWrongMethod,       // -9115
-  kFeedRefused,       // -9116
-  kPasswordNeeded,    // -9117
-  kOnHold,            // -9113: see KeyHold
-  kWrongOneTimeCode,  // -9118
+  kBadRequest,          // -9101 {what is wrong}
+  kNameTaken,           // -9102
+  kWrongLogin,          // -9103: unknown user or wrong password; the response does not say which
+  kCodeNeeded,          // -9104
+  kWrongCode,           // -9105
+  kNotLoggedIn,         // -9106
+  kTooManyAttempts,     // -9107
+  kNotAllowed,          // -9108 {why}
+  kNotFound,            // -9109 {what}
+  kTooMany,             // -9110 {how many of what}
+  kConflict,            // -9111 {the current state}
+  kBusy,                // -9112
+  kStoreFailed,         // -9113
+  kNoSuchEndpoint,      // -9114
+  kWrongMethod,         // -9115
+  kFeedRefused,         // -9116
+  kPasswordNeeded,      // -9117
+  kOnHold,              // -9113: see KeyHold
+  kWrongOneTimeCode,    // -9118
+  kNeedsOtherOperator,  // -9119 {what the other operator must do}
 };
 
 struct AuthError {

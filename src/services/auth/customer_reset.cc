@@ -2,14 +2,19 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <string_view>
 #include <utility>
 #include <vector>
 
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/credentials/password_code.h"
 #include "services/auth/user_changes.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_service.h"
+#include "services/auth/vault.h"
 
 namespace lockstep {
 namespace {
@@ -50,6 +55,16 @@ void RevokeKeysOf(Vault::Transaction& transaction, User& user) {
   }
 }
 
+void NoteResetRequest(User& user, const std::string& request_id) {
+  if (request_id.empty()) {
+    return;
+  }
+  if (user.reset_requests.size() == kKeptResetRequests) {
+    user.reset_requests.erase(user.reset_requests.begin());
+  }
+  user.reset_requests.push_back(request_id);
+}
+
 }  // namespace
 
 AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
@@ -80,18 +95,49 @@ AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
       user->recovery_hashes.clear();
     }
     user->offered_totp_secret.clear();
-    if (!reset.request_id.empty()) {
-      if (user->reset_requests.size() == kKeptResetRequests) {
-        user->reset_requests.erase(user->reset_requests.begin());
-      }
-      user->reset_requests.push_back(reset.request_id);
-    }
+    NoteResetRequest(*user, reset.request_id);
     EndSessions(transaction, *user, [](const UserSession&) { return true; });
     AnnounceNewCredentials(transaction, *user, UserService::kDefaultHoldMs);
+    user->reset_hold_until_ms =
+        reset.begins_hold ? transaction.NowMs() + UserService::kDefaultHoldMs : 0;
     outcome.held_until_ms = user->held_until_ms;
     WriteUserRecord(transaction, *user);
     LogDone(transaction, caller, action, user->name);
     return outcome;
+  });
+}
+
+AuthResult<User> LiftResetHold(Vault& vault, const Caller& caller, const CustomerReset& reset) {
+  return vault.Transact([&](Vault::Transaction& transaction) -> AuthResult<User> {
+    auto user = ReadUserRecord(transaction, reset.user);
+    if (!user) {
+      return Refuse(AuthErrorKind::kNotFound, "user");
+    }
+    if (user->reset_hold_until_ms == 0) {
+      return *user;
+    }
+    const auto refuse = [&](AuthErrorKind kind, std::string_view text) {
+      return LogRefused(transaction, caller, "LIFT_HOLD", user->name, MakeAuthError(kind, text));
+    };
+    if (reset.operator_name == user->password_resetter ||
+        reset.operator_name == user->totp_resetter) {
+      return refuse(AuthErrorKind::kNeedsOtherOperator,
+                    "lift this hold, because you have reset the user's login");
+    }
+    if (std::ranges::count(user->reset_requests, reset.request_id) != 0) {
+      return refuse(AuthErrorKind::kConflict,
+                    "This request has lifted an earlier hold. The user was reset again since.");
+    }
+    NoteResetRequest(*user, reset.request_id);
+    // A longer suspension has another cause.
+    if (user->held_until_ms <= user->reset_hold_until_ms) {
+      user->held_until_ms = 0;
+    }
+    user->reset_hold_until_ms = 0;
+    AnnounceStanding(transaction, *user);
+    WriteUserRecord(transaction, *user);
+    LogDone(transaction, caller, "LIFT_HOLD", user->name);
+    return *user;
   });
 }
 

@@ -4,14 +4,20 @@
 // revokes the API keys, which a thief may have made. No operator can reset both credentials.
 // A user with a role or a price feed's key cannot be reset here, not even by an ADMIN, who could
 // otherwise become the second operator.
+//
+// With separate duties a reset also begins a hold, because the operator may now be able to log in.
+// For a day the user's logins move no value, and get no key that could. Keys from before the reset
+// stay as they are: no login reveals their secrets.
 // Threads: any.
 #pragma once
 
 #include <cstdint>
 #include <string>
 
+#include "protocol/permissions.h"
 #include "services/auth/action.h"
 #include "services/auth/auth_error.h"
+#include "services/auth/user_records.h"
 #include "services/auth/vault.h"
 
 namespace lockstep {
@@ -24,6 +30,7 @@ struct CustomerReset {
   // Of a signed request, whose bytes must not get a second code; empty: none.
   std::string request_id = {};
   std::string operator_name = {};  // the same for all accounts and keys of one operator
+  bool begins_hold = false;
 };
 
 struct ResetOutcome {
@@ -35,5 +42,20 @@ struct ResetOutcome {
 // kNotFound; kNotAllowed; kConflict: the request is a repeat, or there is no authenticator.
 [[nodiscard]] AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
                                                      const CustomerReset& reset);
+
+// Ends the hold, and the suspension of withdrawals that came with it. Ignores `reset.credential`.
+// Succeeds if there is no hold. kNotFound; kNeedsOtherOperator: this operator has reset one of the
+// user's credentials; kConflict: the request has lifted an earlier hold.
+[[nodiscard]] AuthResult<User> LiftResetHold(Vault& vault, const Caller& caller,
+                                             const CustomerReset& reset);
+
+[[nodiscard]] inline bool IsHeldAfterReset(const User& user, std::int64_t now_ms) {
+  return now_ms < user.reset_hold_until_ms;
+}
+// What remains of a login's permissions during the hold.
+[[nodiscard]] constexpr std::uint32_t HeldPermissionsOf(std::uint32_t permissions) {
+  return (permissions & kPermissionRead) |
+         ((permissions & kPermissionTrade) != 0 ? kPermissionCancel | kPermissionReduce : 0U);
+}
 
 }  // namespace lockstep

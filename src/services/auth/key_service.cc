@@ -1,8 +1,13 @@
 #include "services/auth/key_service.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <expected>
+#include <optional>
 #include <span>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "auth/api_credentials.h"
 #include "auth/crypto/ed25519.h"
@@ -11,10 +16,15 @@
 #include "auth/permission_names.h"
 #include "base/hex.h"
 #include "base/strings.h"
-#include "base/time_units.h"
 #include "net/address_list.h"
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
+#include "services/auth/customer_reset.h"
 #include "services/auth/user_changes.h"
+#include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
+#include "services/auth/user_service.h"
+#include "services/auth/vault.h"
 
 namespace lockstep {
 namespace {
@@ -37,13 +47,6 @@ bool Covers(const Caller& caller, const ApiKey& key) {
   return caller.only_account == 0 || caller.only_account == key.account;
 }
 
-// A token lasts minutes, and a key may last for ever. So even a token that has WITHDRAW or a role
-// cannot put it into a key by itself.
-bool NeedsPassword(const Caller& caller, const ApiKey& key) {
-  return !caller.is_trusted && !caller.has_password &&
-         ((key.permissions & ~kDefaultPermissions) != 0 || !Covers(caller, key));
-}
-
 bool Widens(const ApiKey& before, const ApiKey& after) {
   const auto is_old = [&](const std::string& address) {
     return std::ranges::count(before.addresses, address) != 0;
@@ -58,17 +61,14 @@ bool Widens(const ApiKey& before, const ApiKey& after) {
 // A revoked key keeps its record, so that no restore can revive it. A user's share is therefore
 // enough to replace all keys at once, and refills by one key a day.
 bool TakeKeyShare(User& user, std::int64_t now_ms) {
-  constexpr std::int64_t kRefillMs = kNsPerDay / kNsPerMs;
   constexpr std::int64_t kShare = 2 * KeyService::kMaxKeys;
-  const std::int64_t full_ms = std::max(user.key_share_full_ms, now_ms) + kRefillMs;
-  if (full_ms - now_ms > kShare * kRefillMs) {
+  const std::int64_t full_ms = std::max(user.key_share_full_ms, now_ms) + kKeyShareRefillMs;
+  if (full_ms - now_ms > kShare * kKeyShareRefillMs) {
     return false;
   }
   user.key_share_full_ms = full_ms;
   return true;
 }
-
-AuthError PasswordNeeded() { return MakeAuthError(AuthErrorKind::kPasswordNeeded); }
 
 }  // namespace
 
@@ -79,7 +79,7 @@ AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
     if (bit == 0) {
       return Refuse(AuthErrorKind::kBadRequest,
                     "Permissions are READ, TRADE, TRANSFER, WITHDRAW and FEED, and the roles "
-                    "SUPPORT, RISK, FINANCE, CUSTODY, EVENTS and ADMIN.");
+                    "SUPPORT, RISK, FINANCE, CUSTODY, EVENTS, RELAY and ADMIN.");
     }
     permissions |= bit;
   }
@@ -155,6 +155,30 @@ AuthResult<bool> KeyService::Apply(const KeyAttributes& attributes, const User& 
   return true;
 }
 
+AuthResult<bool> KeyService::MayObtain(const Caller& caller, const User& user,
+                                       const ApiKey& key) const {
+  if (caller.is_trusted) {
+    return true;
+  }
+  if (users_.separates_duties() && (key.permissions & kProgramPermissions) != 0) {
+    return Refuse(AuthErrorKind::kNotAllowed,
+                  "RELAY, CUSTODY and FEED take two operators. Create a key without them, and ask "
+                  "for `lockstep admin customer grant`.");
+  }
+  if (IsHeldAfterReset(user, NowMs()) && key.permissions != kPermissionRead) {
+    return Refuse(AuthErrorKind::kNotAllowed,
+                  "An operator has reset this login, so new keys can only READ until " +
+                      std::to_string(user.reset_hold_until_ms) + ".");
+  }
+  // A token lasts minutes, and a key may last for ever. So even a token that has WITHDRAW or a role
+  // cannot put it into a key by itself.
+  if (!caller.has_password &&
+      ((key.permissions & ~kDefaultPermissions) != 0 || !Covers(caller, key))) {
+    return Refuse(AuthErrorKind::kPasswordNeeded);
+  }
+  return true;
+}
+
 AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, const Caller& caller, User& user,
                                         ApiKey key, std::string_view public_key) const {
   // The user may have been disabled after this request was authenticated.
@@ -169,6 +193,7 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, const Caller& 
   key.user = user.name;
   key.created_ms = NowMs();
   key.login_ms = caller.login_ms;
+  key.proposed_grant = {};
   key.hmac_values.clear();
   key.public_key.clear();
   if (public_key.empty()) {
@@ -180,7 +205,10 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, const Caller& 
     return Refuse(AuthErrorKind::kBadRequest,
                   "'publicKey' must be an Ed25519 public key as `openssl pkey -pubout` writes it.");
   }
-  TakeKeyShare(user, key.created_ms) ? transaction.MarkAsAddition() : transaction.MarkAsSurplus();
+  ChargeToUser(transaction, user, UserGrowth::kKeyOrAccount);
+  if (!TakeKeyShare(user, key.created_ms)) {
+    transaction.MarkAsSurplus();
+  }
   user.keys.push_back(key.api_key);
   transaction.Write(UserRecordName(user.name), ToJson(user));
   WriteKeyRecord(transaction, key);
@@ -203,8 +231,8 @@ AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string
     if (const auto good = Apply(attributes, *user, key); !good) {
       return refuse(good.error());
     }
-    if (NeedsPassword(caller, key)) {
-      return refuse(PasswordNeeded());
+    if (const auto allowed = MayObtain(caller, *user, key); !allowed) {
+      return refuse(allowed.error());
     }
     if (const auto good = users_.UseCode(caller, *user, code); !good) {
       return refuse(good.error());
@@ -257,13 +285,18 @@ AuthResult<ApiKey> KeyService::Change(const Caller& caller, const std::string& u
     if (const auto good = Apply(attributes, owned->user, owned->key); !good) {
       return refuse(good.error());
     }
-    if ((!Covers(caller, before) && !caller.has_password) ||
-        (Widens(before, owned->key) && NeedsPassword(caller, owned->key))) {
-      return refuse(PasswordNeeded());
+    if (!Covers(caller, before) && !caller.has_password) {
+      return refuse(MakeAuthError(AuthErrorKind::kPasswordNeeded));
+    }
+    if (const auto allowed = MayObtain(caller, owned->user, owned->key);
+        !allowed && Widens(before, owned->key)) {
+      return refuse(allowed.error());
     }
     if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
       return refuse(good.error());
     }
+    owned->key.proposed_grant = {};
+    ChargeToUser(transaction, owned->user, UserGrowth::kKeyOrAccount);
     transaction.Write(UserRecordName(user_name), ToJson(owned->user));
     WriteKeyRecord(transaction, owned->key);
     LogDone(transaction, caller, "CHANGE_KEY", user_name, DetailsOf(owned->key));
@@ -290,8 +323,8 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
                                   "To rotate an Ed25519 key, send a new 'publicKey'; "
                                   "to rotate an HMAC key, omit it."));
     }
-    if (NeedsPassword(caller, owned->key)) {
-      return refuse(PasswordNeeded());
+    if (const auto allowed = MayObtain(caller, owned->user, owned->key); !allowed) {
+      return refuse(allowed.error());
     }
     if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
       return refuse(good.error());
@@ -312,6 +345,47 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
     LogDone(transaction, caller, "ROTATE_KEY", user_name, details);
     return created;
   });
+}
+
+AuthResult<ApiKey> KeyService::Grant(const Caller& caller, const std::string& user_name,
+                                     const std::string& api_key, std::uint32_t permissions,
+                                     const std::string& operator_name) {
+  if (permissions == 0 || (permissions & ~kProgramPermissions) != 0) {
+    return Refuse(AuthErrorKind::kBadRequest, "Operators grant only RELAY, CUSTODY and FEED.");
+  }
+  const auto is_granted = [&](const ApiKey& key) { return (permissions & ~key.permissions) == 0; };
+  auto result = vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
+    auto owned = ReadOwned(transaction, user_name, api_key);
+    const auto allowed = owned ? CheckRoles(owned->user, owned->key.account, permissions)
+                               : std::unexpected(owned.error());
+    if (!allowed) {
+      return LogRefused(transaction, caller, "GRANT", user_name, allowed.error());
+    }
+    ApiKey& key = owned->key;
+    const ProposedGrant& proposed = key.proposed_grant;
+    const bool is_proposed = proposed.permissions == permissions && NowMs() < proposed.expires_ms;
+    if (is_granted(key) || (is_proposed && proposed.operator_name == operator_name)) {
+      return key;
+    }
+    if (is_proposed) {
+      key.permissions |= permissions;
+      key.proposed_grant = {};
+    } else {
+      key.proposed_grant = {.permissions = permissions,
+                            .operator_name = operator_name,
+                            .expires_ms = NowMs() + kGrantLifeMs};
+    }
+    // The write also makes this transaction conflict with a removal of the role.
+    WriteUserRecord(transaction, owned->user);
+    WriteKeyRecord(transaction, key);
+    LogDone(transaction, caller, is_proposed ? "GRANT" : "PROPOSE_GRANT", user_name,
+            {{"apiKey", api_key}, {"permissions", PermissionText(permissions, ',')}});
+    return key;
+  });
+  if (result && !is_granted(*result)) {
+    return Refuse(AuthErrorKind::kNeedsOtherOperator, "send the same request within 24 hours");
+  }
+  return result;
 }
 
 AuthResult<ApiKey> KeyService::Revoke(const Caller& caller, const std::string& user_name,

@@ -2,6 +2,8 @@
 //
 // A secret is shown once; the store keeps only what verifies signatures. A key that is stronger
 // than a default login needs the password. A user with a second factor needs a code for every change that extends a key's rights. A revoked key stays revoked.
+//
+// With separate duties, only the command line and Grant give a key the permissions of a program.
 // Threads: any.
 #pragma once
 
@@ -40,6 +42,7 @@ class KeyService {
   static constexpr std::size_t kMaxKeys = 100;      // per user, not counting revoked keys
   static constexpr std::size_t kMaxAddresses = 50;  // per key
   static constexpr std::int64_t kMaxOverlapS = 7 * std::int64_t{86'400};
+  static constexpr std::int64_t kGrantLifeMs = 86'400'000;
 
   KeyService(Vault& vault, UserService& users, const Clock& clock)
       : vault_(vault), users_(users), clock_(clock) {}
@@ -60,6 +63,11 @@ class KeyService {
   // `user` is empty for a key without an owner.
   [[nodiscard]] AuthResult<ApiKey> Revoke(const Caller& caller, const std::string& user,
                                           const std::string& api_key);
+  // Adds kProgramPermissions to a key once two different operators have asked for the same ones
+  // within kGrantLifeMs. The first gets kNeedsOtherOperator. A change to the key ends the wait.
+  [[nodiscard]] AuthResult<ApiKey> Grant(const Caller& caller, const std::string& user,
+                                         const std::string& api_key, std::uint32_t permissions,
+                                         const std::string& operator_name);
   // Finds a key of any user.
   [[nodiscard]] AuthResult<ApiKey> Find(const std::string& api_key);
 
@@ -75,6 +83,9 @@ class KeyService {
                                             const std::string& api_key) const;
   [[nodiscard]] AuthResult<bool> Apply(const KeyAttributes& attributes, const User& user,
                                        ApiKey& key) const;
+  // Whether the owner may get this key, by creating, rotating or widening it.
+  [[nodiscard]] AuthResult<bool> MayObtain(const Caller& caller, const User& user,
+                                           const ApiKey& key) const;
   [[nodiscard]] AuthResult<NewApiKey> Issue(Vault::Transaction& transaction, const Caller& caller,
                                             User& user, ApiKey key,
                                             std::string_view public_key) const;

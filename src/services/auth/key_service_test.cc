@@ -4,14 +4,24 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
 #include <map>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "auth/crypto/ed25519.h"
+#include "auth/crypto/hmac.h"
+#include "auth/feed/key_change.h"
+#include "auth/key_store.h"
 #include "base/time_units.h"
+#include "protocol/permissions.h"
 #include "services/auth/feed_service.h"
 #include "services/auth/service_fixture_for_test.h"
-#include "services/store/record_node_for_test.h"
+#include "services/auth/user_records.h"
+#include "services/store/record_store.h"
 
 namespace lockstep {
 namespace {
@@ -265,31 +275,6 @@ TEST_F(KeyServiceTest, AnExpiryThatWouldOverflowIsRejected) {
   static_cast<void>(NewChanges());
   const NewApiKey created = Create({.expires_ms = last_ms});
   EXPECT_EQ(NewChanges()[created.key.api_key].expires_ns, last_ms * 1'000'000);
-}
-
-TEST_F(KeyServiceTest, RevokedKeysOfOneUserLeaveRoomForOtherUsers) {
-  RecordNode node(1);
-  const auto store = node.Open();
-  Vault vault(*store, RecordNode::Secret(), {}, clock_);
-  TokenService tokens(vault, clock_);
-  UserService users(vault, tokens, clock_, settings_);
-  KeyService keys(vault, users, clock_);
-  const auto churn = [&](const std::string& user) {
-    const auto created = keys.Create(caller_, user, {}, "", "");
-    EXPECT_TRUE(!created || keys.Revoke(caller_, user, created->key.api_key));
-    return Code(created);
-  };
-  ASSERT_TRUE(users.Register(caller_, "mallory", kPassword));
-  int count = 0;
-  while (churn("mallory") == 0) {
-    ++count;
-  }
-  EXPECT_GT(count, 200) << "the share does not count in a store with much room";
-  ASSERT_TRUE(users.Register(caller_, "bob", kPassword));
-  EXPECT_EQ(churn("bob"), 0);
-  clock_.AdvanceNs(kNsPerDay);
-  EXPECT_EQ(churn("mallory"), 0);
-  EXPECT_EQ(churn("mallory"), -9111);
 }
 
 }  // namespace

@@ -1,6 +1,11 @@
 #include "services/auth/user_changes.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -8,7 +13,9 @@
 #include "auth/feed/key_change.h"
 #include "auth/key_store.h"
 #include "base/time_units.h"
+#include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
+#include "services/auth/vault.h"
 #include "services/store/record_store.h"
 
 namespace lockstep {
@@ -20,6 +27,7 @@ constexpr char kSessionsValidFrom[] = "sessions-valid-from";
 constexpr std::size_t kMaxRemovedPerWrite = 2;
 // A gateway that is further behind during a repair costs the user the password.
 constexpr std::size_t kMaxCredentialChanges = 8;
+constexpr std::int64_t kFewKeysAndAccounts = 8;
 
 }  // namespace
 
@@ -30,6 +38,28 @@ std::optional<User> ReadUserRecord(Vault::Transaction& transaction, const std::s
 
 void WriteUserRecord(Vault::Transaction& transaction, const User& user) {
   transaction.Write(UserRecordName(user.name), ToJson(user));
+}
+
+bool NoteFunds(Vault::Transaction& transaction, User& user) {
+  if (!user.has_had_funds && transaction.status().ok()) {
+    std::vector<std::uint64_t> accounts(user.accounts.size());
+    std::ranges::transform(user.accounts, accounts.begin(), &UserAccount::id);
+    user.has_had_funds = transaction.store().HasFunds(accounts).value_or(false);
+  }
+  return user.has_had_funds;
+}
+
+void ChargeToUser(Vault::Transaction& transaction, User& user, UserGrowth growth) {
+  if (RolesOf(user) != 0 || NoteFunds(transaction, user)) {
+    return;
+  }
+  // A revoked key keeps its record, so the recently created keys count even if they are gone.
+  const std::int64_t recent_keys =
+      (user.key_share_full_ms - transaction.NowMs()) / kKeyShareRefillMs;
+  const bool has_many = std::max(recent_keys, std::ssize(user.keys)) + std::ssize(user.accounts) >
+                        kFewKeysAndAccounts;
+  has_many&& growth == UserGrowth::kKeyOrAccount ? transaction.MarkAsSurplus()
+                                                 : transaction.MarkAsAddition();
 }
 
 std::optional<ApiKey> ReadKeyRecord(Vault::Transaction& transaction, std::string_view name) {

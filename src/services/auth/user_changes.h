@@ -21,6 +21,15 @@ namespace lockstep {
 // Requires that the user was read in this transaction, or is new.
 void WriteUserRecord(Vault::Transaction& transaction, const User& user);
 
+// Sets has_had_funds once the store's cluster has funds of the user, and returns it. The mark stays,
+// because that cluster cannot tell whether the funds were withdrawn or are on another cluster.
+bool NoteFunds(Vault::Transaction& transaction, User& user);
+// Limits how full the store may be for a transaction that adds to a user's records. Users without
+// funds or roles leave the last quarter to the others. Beyond a few keys and accounts they get only
+// half of the store, so that new customers can still register and deposit.
+enum class UserGrowth : std::uint8_t { kLogin, kKeyOrAccount };
+void ChargeToUser(Vault::Transaction& transaction, User& user, UserGrowth growth);
+
 // `name`: an API key, or the name of another change in the feed.
 [[nodiscard]] std::optional<ApiKey> ReadKeyRecord(Vault::Transaction& transaction,
                                                   std::string_view name);

@@ -2,14 +2,22 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "protocol/registered_accounts.h"
 #include "services/auth/account_owners.h"
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/credentials/password_code.h"
 #include "services/auth/user_changes.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
+#include "services/auth/vault.h"
 #include "services/store/record_store.h"
 
 namespace lockstep {
@@ -77,6 +85,10 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
     } else if (import.renews_codes && user->import_name == import.name && AwaitsCode(*user) &&
                user->password_code.hash != code.hash) {
       user->password_code = code;
+      if (!import.resetter.empty()) {
+        user->password_resetter = import.resetter;
+        user->reset_hold_until_ms = code.expires_ms;
+      }
       AnnounceNewCredentials(transaction, *user);
       WriteUserRecord(transaction, *user);
       renewed += (renewed.empty() ? "" : ",") + one.name;

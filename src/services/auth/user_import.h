@@ -26,6 +26,8 @@ struct UserImport {
   std::string name;
   std::int64_t code_life_ms = 0;
   bool renews_codes = false;  // of the import's users that await one
+  // If not empty, a new code counts as a reset by this operator, with a hold (customer_reset.h).
+  std::string resetter = {};
 };
 
 struct ListedUser {

@@ -1,9 +1,14 @@
 #include "services/auth/user_records.h"
 
+#include <cstdint>
+#include <string>
+#include <string_view>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include "base/assert.h"
+#include "base/status.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
@@ -85,6 +90,9 @@ std::string ToJson(const User& user) {
     FieldIfSet(json, "passwordResetter", user.password_resetter);
     FieldIfSet(json, "totpResetter", user.totp_resetter);
     FieldIfSet(json, "usedCode", user.has_used_code);
+    FieldIfSet(json, "resetHoldUntil", user.reset_hold_until_ms);
+    FieldIfSet(json, "loginAddresses", user.login_addresses);
+    FieldIfSet(json, "hadFunds", user.has_had_funds);
   });
 }
 
@@ -136,6 +144,9 @@ User UserFromJson(std::string_view text) {
     fields.Take("passwordResetter", user.password_resetter);
     fields.Take("totpResetter", user.totp_resetter);
     fields.Take("usedCode", user.has_used_code);
+    fields.Take("resetHoldUntil", user.reset_hold_until_ms);
+    fields.Take("loginAddresses", user.login_addresses);
+    fields.Take("hadFunds", user.has_had_funds);
   });
 }
 
@@ -158,6 +169,9 @@ std::string ToJson(const ApiKey& key) {
     FieldIfSet(json, "publicKey", key.public_key);
     json.Field("changed", key.changed_ms);
     FieldIfSet(json, "login", key.login_ms);
+    FieldIfSet(json, "grant", key.proposed_grant.permissions);
+    FieldIfSet(json, "grantBy", key.proposed_grant.operator_name);
+    FieldIfSet(json, "grantEnd", key.proposed_grant.expires_ms);
   });
 }
 
@@ -180,6 +194,9 @@ ApiKey ApiKeyFromJson(std::string_view text) {
     fields.Take("publicKey", key.public_key);
     fields.Take("changed", key.changed_ms);
     fields.Take("login", key.login_ms);
+    fields.Take("grant", key.proposed_grant.permissions);
+    fields.Take("grantBy", key.proposed_grant.operator_name);
+    fields.Take("grantEnd", key.proposed_grant.expires_ms);
   });
 }
 

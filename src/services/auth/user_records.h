@@ -19,6 +19,9 @@ namespace lockstep {
 inline constexpr std::uint32_t kDefaultPermissions =
     kPermissionRead | kPermissionTrade | kPermissionTransfer;
 
+// A user's share of new keys refills by one key in this time.
+inline constexpr std::int64_t kKeyShareRefillMs = 86'400'000;
+
 struct UserAccount {
   std::uint64_t id = 0;  // the account number at the exchange
   std::string label = {};
@@ -52,8 +55,8 @@ struct User {
   std::string name = {};
   std::string password = {};  // the hash, in libsodium's format with algorithm, parameters and salt
   std::int64_t created_ms = 0;
-  bool is_operator = false;  // has all roles
-  std::uint32_t roles = 0;   // bits of kAllRoles, if the user is not an operator
+  bool is_operator = false;  // has all roles but RELAY
+  std::uint32_t roles = 0;   // the bits of kAllRoles that is_operator does not give
   bool is_disabled = false;
   std::int64_t held_until_ms = 0;        // no withdrawals until then, after a reset
   std::string totp_secret = {};          // hexadecimal; empty: no second factor
@@ -72,11 +75,22 @@ struct User {
   bool is_new = false;                 // imported, and has never had a password
   PasswordCode password_code = {};
   std::vector<std::string> reset_requests = {};  // ids of the last few, which must not run again
-  // Setting the password on the Auth host clears these three. The first two name the operator who
+  // Setting the password on the Auth host clears these four. The first two name the operator who
   // last reset each credential.
   std::string password_resetter = {};
   std::string totp_resetter = {};
   bool has_used_code = false;  // a one-time code, which its issuer has seen too
+  // The end of the hold after an operator's reset (customer_reset.h); 0: none, or it was lifted.
+  std::int64_t reset_hold_until_ms = 0;
+  std::vector<std::string> login_addresses = {};  // of the last few logins, the newest last
+  bool has_had_funds = false;                     // see ChargeToUser
+};
+
+// An operator's request to give a key the permissions of a program. It awaits a second operator.
+struct ProposedGrant {
+  std::uint32_t permissions = 0;  // 0: there is no request
+  std::string operator_name = {};
+  std::int64_t expires_ms = 0;
 };
 
 struct ApiKey {
@@ -99,6 +113,7 @@ struct ApiKey {
   std::string public_key = {};  // PEM
   std::int64_t changed_ms = 0;
   std::int64_t login_ms = 0;  // when the session that created the key began; 0: none did
+  ProposedGrant proposed_grant = {};
 };
 
 // A token signing key.

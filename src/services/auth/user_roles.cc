@@ -4,20 +4,22 @@
 
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
+#include "services/auth/auth_error.h"
+#include "services/auth/user_records.h"
 
 namespace lockstep {
 
 std::uint32_t RolesOf(const User& user) {
-  return user.is_operator ? kAllRoles & ~kPermissionRelay : user.roles;
+  return user.roles | (user.is_operator ? kAllRoles & ~kPermissionRelay : 0U);
 }
 
 AuthResult<bool> AssignRoles(User& user, std::uint32_t roles) {
   if ((roles & ~kAllRoles) != 0) {
     return Refuse(AuthErrorKind::kBadRequest,
-                  "Roles are SUPPORT, RISK, FINANCE, CUSTODY, EVENTS and ADMIN.");
+                  "Roles are SUPPORT, RISK, FINANCE, CUSTODY, EVENTS, RELAY and ADMIN.");
   }
   user.is_operator = (roles & kPermissionAdmin) != 0;
-  user.roles = user.is_operator ? 0 : roles;
+  user.roles = user.is_operator ? roles & kPermissionRelay : roles;
   return true;
 }
 

@@ -11,7 +11,7 @@ namespace lockstep {
 
 // Returns bits of kAllRoles.
 [[nodiscard]] std::uint32_t RolesOf(const User& user);
-// Replaces the user's roles. ADMIN includes all others. kBadRequest: a bit is not a role.
+// Replaces the user's roles. ADMIN includes all others but RELAY. kBadRequest: a bit is not a role.
 [[nodiscard]] AuthResult<bool> AssignRoles(User& user, std::uint32_t roles);
 // Checks the roles among the permissions of a key or login for `account`. kNotAllowed.
 [[nodiscard]] AuthResult<bool> CheckRoles(const User& user, std::uint64_t account,

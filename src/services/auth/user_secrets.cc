@@ -4,16 +4,27 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <iterator>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "base/hex.h"
 #include "base/time_units.h"
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/credentials/fingerprint.h"
 #include "services/auth/credentials/password_code.h"
 #include "services/auth/credentials/totp.h"
 #include "services/auth/user_changes.h"
+#include "services/auth/user_records.h"
 #include "services/auth/user_service.h"
+#include "services/auth/vault.h"
 
 namespace lockstep {
 namespace {
@@ -44,9 +55,12 @@ std::string Upper(std::string_view text) {
 
 }  // namespace
 
-AuthResult<bool> UserService::UseCode(User& user, std::string_view code) const {
-  if (user.totp_secret.empty()) {
+AuthResult<bool> UserService::UseCode(const Caller& caller, User& user, std::string_view code) {
+  if (caller.is_trusted || user.totp_secret.empty()) {
     return true;
+  }
+  if (auto admitted = AdmitCode(caller, user); !admitted) {
+    return admitted;
   }
   if (code.empty()) {
     return Refuse(AuthErrorKind::kCodeNeeded);
@@ -59,32 +73,19 @@ AuthResult<bool> UserService::UseCode(User& user, std::string_view code) const {
   if (std::erase(user.recovery_hashes, Fingerprint(Upper(code))) != 0) {
     return true;
   }
+  limits_.RecordWrongCode(SourceOf(caller, user), clock_.WallNs());
   return Refuse(AuthErrorKind::kWrongCode);
 }
 
-AuthResult<bool> UserService::UseCode(const Caller& caller, User& user, std::string_view code) {
-  if (caller.is_trusted) {
-    return true;
-  }
-  if (auto admitted = AdmitCode(user.name); !admitted && !user.totp_secret.empty()) {
-    return admitted;
-  }
-  auto used = UseCode(user, code);
-  if (!used && used.error().kind == AuthErrorKind::kWrongCode) {
-    limits_.RecordWrongCode(user.name, clock_.WallNs());
-  }
-  return used;
-}
-
-AuthResult<bool> UserService::AdmitCode(const std::string& name) {
-  const auto wait_s = limits_.WaitForCode(name, clock_.WallNs());
+AuthResult<bool> UserService::AdmitCode(const Caller& caller, const User& user) {
+  const auto wait_s = limits_.WaitForCode(SourceOf(caller, user), clock_.WallNs());
   return wait_s ? AuthResult<bool>(std::unexpected(TooManyAttempts(*wait_s))) : true;
 }
 
 AuthResult<bool> UserService::CheckPassword(const Caller& caller, const User& user,
                                             std::string_view password) {
-  if (auto admitted = CountAttempt(caller, user.name); !admitted) {
-    return admitted;
+  if (const auto admitted = CountAttempt(caller, user.name); !admitted) {
+    return std::unexpected(admitted.error());
   }
   if (hasher_.Verify(user.password, password)) {
     return true;
@@ -107,6 +108,9 @@ AuthResult<std::string> UserService::ChangeUser(const Caller& caller, std::strin
     User user = UserFromJson(*text);
     if (const AuthResult<bool> changed = change(transaction, user); !changed) {
       return LogRefused(transaction, caller, action, name, changed.error());
+    }
+    if (!caller.is_trusted) {
+      ChargeToUser(transaction, user, UserGrowth::kLogin);
     }
     transaction.Write(record, ToJson(user));
     LogDone(transaction, caller, action, name);
@@ -131,7 +135,7 @@ AuthResult<std::string> UserService::ChangePassword(const Caller& caller, const 
                         // The password was changed in the meantime.
                         return Refuse(AuthErrorKind::kWrongLogin);
                       }
-                      if (auto good = UseCode(user, code); !good) {
+                      if (auto good = UseCode(caller, user, code); !good) {
                         return good;
                       }
                       SetPassword(user, hash);
@@ -166,7 +170,10 @@ AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, st
                         MakeAuthError(AuthErrorKind::kNotAllowed,
                                       "An operator's password is set on the Auth host."));
     }
-    AnnounceNewCredentials(transaction, user, user.is_new ? 0 : kDefaultHoldMs);
+    // Otherwise the operator who has seen the code could use it when the hold is over.
+    const bool is_held = user.reset_hold_until_ms != 0;
+    AnnounceNewCredentials(transaction, user, user.is_new && !is_held ? 0 : kDefaultHoldMs);
+    user.reset_hold_until_ms = is_held ? transaction.NowMs() + kDefaultHoldMs : 0;
     SetPassword(user, hash);
     user.has_used_code = true;
     WriteUserRecord(transaction, user);
@@ -199,7 +206,7 @@ AuthResult<std::vector<std::string>> UserService::ConfirmTotp(const Caller& call
                                                               const LoggedIn& who,
                                                               std::string_view code) {
   // Limit the attempts: with a guessed code, an attacker could lock the user out.
-  if (const auto admitted = AdmitCode(who.user.name); !admitted) {
+  if (const auto admitted = AdmitCode(caller, who.user); !admitted) {
     return std::unexpected(admitted.error());
   }
   std::vector<std::string> codes(kRecoveryCodes);
@@ -225,7 +232,7 @@ AuthResult<std::vector<std::string>> UserService::ConfirmTotp(const Caller& call
       });
   if (!confirmed) {
     if (confirmed.error().kind == AuthErrorKind::kWrongCode) {
-      limits_.RecordWrongCode(who.user.name, clock_.WallNs());
+      limits_.RecordWrongCode(SourceOf(caller, who.user), clock_.WallNs());
     }
     return std::unexpected(confirmed.error());
   }
@@ -242,7 +249,7 @@ AuthResult<std::string> UserService::RemoveTotp(const Caller& caller, const Logg
                       if (user.totp_secret.empty()) {
                         return Refuse(AuthErrorKind::kConflict, "The user has no authenticator.");
                       }
-                      if (auto good = UseCode(user, code); !good) {
+                      if (auto good = UseCode(caller, user, code); !good) {
                         return good;
                       }
                       user.totp_secret.clear();
@@ -265,6 +272,7 @@ AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const s
                       EndSessions(transaction, user, [](const UserSession&) { return true; });
                       AnnounceNewCredentials(transaction, user, hold_ms);
                       user.has_used_code = false;
+                      user.reset_hold_until_ms = 0;
                       user.password_resetter.clear();
                       user.totp_resetter.clear();
                       if (without_totp) {

@@ -2,16 +2,29 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
 #include "base/ascii.h"
+#include "base/clock.h"
+#include "base/status.h"
 #include "protocol/registered_accounts.h"
 #include "services/auth/account_owners.h"
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/key_service.h"
+#include "services/auth/token_service.h"
 #include "services/auth/user_changes.h"
+#include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
+#include "services/auth/vault.h"
 
 namespace lockstep {
 namespace {
@@ -224,11 +237,20 @@ AuthResult<bool> UserService::CheckNewPassword(std::string_view name, std::strin
   return true;
 }
 
-AuthResult<bool> UserService::CountAttempt(const Caller& caller, const std::string& name) {
-  if (const auto wait_s = limits_.CountLogin(caller.peer, name, clock_.WallNs())) {
+AuthResult<User> UserService::CountAttempt(const Caller& caller, const std::string& name) {
+  if (const auto wait_s = limits_.CountAddress(caller.peer, clock_.WallNs())) {
     return std::unexpected(TooManyAttempts(*wait_s));
   }
-  return true;
+  auto user = vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
+    return ReadUserRecord(transaction, name).value_or(User{.name = name});
+  });
+  if (!user) {
+    return user;
+  }
+  if (const auto wait_s = limits_.CountPassword(SourceOf(caller, *user), clock_.WallNs())) {
+    return std::unexpected(TooManyAttempts(*wait_s));
+  }
+  return user;
 }
 
 AuthResult<User> UserService::Find(const std::string& name) {
@@ -243,15 +265,11 @@ AuthResult<Tokens> UserService::LogIn(const Caller& caller, std::string_view nam
                                       const SessionAttributes& attributes) {
   // Treat an invalid name like an unknown user.
   const std::string user_name = UserName(name).value_or("?");
-  if (const auto admitted = CountAttempt(caller, user_name); !admitted) {
-    return std::unexpected(admitted.error());
-  }
-  const auto user = Find(user_name);
-  if (!user && user.error().kind == AuthErrorKind::kStoreFailed) {
+  const auto user = CountAttempt(caller, user_name);
+  if (!user) {
     return std::unexpected(user.error());
   }
-  const bool matches = hasher_.Verify(user ? user->password : "", password);
-  if (!matches) {
+  if (!hasher_.Verify(user->password, password)) {
     return vault_.Transact([&](Transaction& transaction) -> AuthResult<Tokens> {
       return LogRefused(transaction, caller, "LOG_IN", user_name,
                         MakeAuthError(AuthErrorKind::kWrongLogin));
@@ -275,7 +293,7 @@ AuthResult<UserAccount> UserService::AddAccount(const Caller& caller, const std:
     if (user.accounts.size() >= kMaxAccounts) {
       return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAccounts) + " accounts");
     }
-    transaction.MarkAsAddition();
+    ChargeToUser(transaction, user, UserGrowth::kKeyOrAccount);
     UserAccount account = OpenAccount(transaction, *label);
     if (account.id > kLastRegisteredAccount) {
       return Refuse(AuthErrorKind::kConflict, kNoIdsLeft);

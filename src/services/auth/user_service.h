@@ -29,6 +29,9 @@ struct UserSettings {
   PasswordCost password_cost;
   AttemptSettings attempts;
   std::uint64_t disk_reserve_mib = 0;  // see StoreShare
+  // A reset holds the customer's funds (customer_reset.h), no login gets kProgramPermissions, and a
+  // key gets them only from the command line or from two operators.
+  bool separates_duties = false;
 };
 
 struct Tokens {
@@ -42,7 +45,7 @@ struct Tokens {
 struct LoggedIn {
   User user;
   std::string session;
-  std::uint32_t permissions = 0;
+  std::uint32_t permissions = 0;  // the session's; during a hold its token has fewer
   std::uint64_t account = 0;
 };
 
@@ -138,7 +141,7 @@ class UserService {
   [[nodiscard]] AuthResult<std::uint64_t> SkipAccounts(const Caller& caller, std::uint64_t count);
 
   // Checks and consumes a code, if `user` has a second factor. The caller saves `user` afterwards.
-  // A wrong code counts as a failed login.
+  // Wrong codes are limited.
   [[nodiscard]] AuthResult<bool> UseCode(const Caller& caller, User& user, std::string_view code);
 
   // A wrong password counts as a failed login.
@@ -146,15 +149,17 @@ class UserService {
                                                std::string_view password);
 
   [[nodiscard]] const PasswordHasher& hasher() const { return hasher_; }
+  [[nodiscard]] bool separates_duties() const { return settings_.separates_duties; }
 
  private:
   [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
   [[nodiscard]] static AuthResult<bool> CheckNewPassword(std::string_view name,
                                                          std::string_view password);
-  [[nodiscard]] AuthResult<bool> CountAttempt(const Caller& caller, const std::string& name);
+  [[nodiscard]] static AttemptSource SourceOf(const Caller& caller, const User& user);
+  // Counts a password or a one-time code. Returns the user, who has only a name if it is unknown.
+  [[nodiscard]] AuthResult<User> CountAttempt(const Caller& caller, const std::string& name);
   // Whether another code may be tried for this user.
-  [[nodiscard]] AuthResult<bool> AdmitCode(const std::string& name);
-  [[nodiscard]] AuthResult<bool> UseCode(User& user, std::string_view code) const;
+  [[nodiscard]] AuthResult<bool> AdmitCode(const Caller& caller, const User& user);
   // Reads the user and calls `change(transaction, user)`, which may reject the action. Then saves
   // the user and logs `action`.
   template <class Change>
@@ -164,9 +169,11 @@ class UserService {
                                                 std::string_view code,
                                                 const SessionAttributes& attributes,
                                                 const std::string& upgraded_hash);
-  [[nodiscard]] static AuthResult<bool> Apply(const SessionAttributes& attributes, const User& user,
-                                              UserSession& session);
-  [[nodiscard]] AuthResult<Tokens> TokensFor(const std::string& user, const UserSession& session,
+  [[nodiscard]] AuthResult<bool> Apply(const SessionAttributes& attributes, const User& user,
+                                       UserSession& session) const;
+  // With separate duties, removes the permissions of a program. kNotAllowed: no other one is left.
+  [[nodiscard]] AuthResult<bool> DropProgramPermissions(UserSession& session) const;
+  [[nodiscard]] AuthResult<Tokens> TokensFor(const User& user, UserSession session,
                                              std::string refresh_token);
 
   Vault& vault_;

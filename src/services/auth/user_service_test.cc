@@ -2,12 +2,17 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <time.h>
 
+#include <cstddef>
+#include <cstdint>
+#include <ctime>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "base/time_units.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/service_fixture_for_test.h"
 
 namespace lockstep {
@@ -204,6 +209,47 @@ TEST_F(UserServiceTest, ANameIsLimitedToSixtyAttemptsPerHour) {
   EXPECT_LE(refused.error().retry_after_s, 3'600U);
   clock_.AdvanceNs(3'600 * kNsPerSecond);
   EXPECT_FALSE(LogIn().access_token.empty());
+}
+
+TEST_F(UserServiceTest, StrangersShareALimitThatSparesTheAddressesOfEarlierLogins) {
+  Register();
+  caller_.peer = "2001:db8::1";
+  ASSERT_TRUE(users().EndSession(caller_, "alice", Who(LogIn()).session));
+  Open();
+  const auto guesses_from = [&](int address) {
+    caller_.peer = "198.51.100." + std::to_string(address);
+    int checked = 0;
+    for (int i = 0; i < 20; ++i) {
+      checked += Code(users().LogIn(caller_, "alice", "wrong password", "")) == kWrongLogin ? 1 : 0;
+    }
+    return checked;
+  };
+  int checked = guesses_from(0);
+  caller_.peer = "192.0.2.9";
+  EXPECT_FALSE(LogIn().access_token.empty()) << "one stranger does not block a new address";
+  for (int address = 1; address < 50; ++address) {
+    clock_.AdvanceNs(20 * kNsPerSecond);
+    checked += guesses_from(address);
+  }
+  EXPECT_EQ(checked + 1, 180);
+  caller_.peer = "192.0.2.10";
+  EXPECT_EQ(Code(users().LogIn(caller_, "alice", kPassword, "")), kTooManyAttempts);
+  caller_.peer = "2001:db8::2";
+  EXPECT_FALSE(LogIn().access_token.empty());
+}
+
+TEST_F(UserServiceTest, AThiefWithThePasswordGetsFewCodesAndDoesNotBlockTheUser) {
+  Register();
+  const LoggedIn who = Who(LogIn());
+  const std::string secret = users().OfferTotp(caller_, who, kPassword).value();
+  ASSERT_TRUE(users().ConfirmTotp(caller_, who, CodeOf(secret)));
+  clock_.AdvanceNs(60 * kNsPerSecond);
+  for (int i = 0; i < 20; ++i) {
+    const Caller thief{.by = "HTTP", .peer = "198.51.100." + std::to_string(i)};
+    EXPECT_EQ(Code(users().LogIn(thief, "alice", kPassword, "wrong")),
+              i < 10 ? kWrongCode : kTooManyAttempts);
+  }
+  EXPECT_FALSE(LogIn("alice", CodeOf(secret)).access_token.empty());
 }
 
 TEST_F(UserServiceTest, AnAddressIsLimitedToTwentyRegistrationsPerHour) {

@@ -3,16 +3,32 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "auth/crypto/base64.h"
 #include "auth/permission_names.h"
+#include "auth/token.h"
 #include "base/hex.h"
+#include "gateway/customer_address.h"
+#include "protocol/permissions.h"
+#include "services/auth/action.h"
+#include "services/auth/auth_error.h"
+#include "services/auth/credentials/attempt_limits.h"
 #include "services/auth/credentials/fingerprint.h"
+#include "services/auth/customer_reset.h"
 #include "services/auth/user_changes.h"
+#include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
 #include "services/auth/user_service.h"
+#include "services/auth/vault.h"
 
 namespace lockstep {
 namespace {
@@ -20,6 +36,7 @@ namespace {
 using Transaction = Vault::Transaction;
 
 constexpr std::size_t kMaxClientBytes = 100;
+constexpr std::size_t kMaxLoginAddresses = 8;
 
 std::string RandomText() {
   std::array<std::byte, 32> bytes{};
@@ -69,7 +86,28 @@ std::string NewRefreshToken(const std::string& user, const std::string& session)
          RandomText();
 }
 
+auto IsSameCustomerAs(const std::string& address) {
+  return
+      [key = CustomerKey(address)](const std::string& other) { return CustomerKey(other) == key; };
+}
+
+void NoteLoginAddress(User& user, const std::string& address) {
+  std::erase_if(user.login_addresses, IsSameCustomerAs(address));
+  if (user.login_addresses.size() == kMaxLoginAddresses) {
+    user.login_addresses.erase(user.login_addresses.begin());
+  }
+  user.login_addresses.push_back(address);
+}
+
 }  // namespace
+
+AttemptSource UserService::SourceOf(const Caller& caller, const User& user) {
+  const auto is_callers = IsSameCustomerAs(caller.peer);
+  return {.name = user.name,
+          .address = caller.peer,
+          .is_familiar = std::ranges::any_of(user.login_addresses, is_callers) ||
+                         std::ranges::any_of(user.sessions, is_callers, &UserSession::peer)};
+}
 
 AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& known,
                                              std::string_view code,
@@ -77,7 +115,7 @@ AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& k
                                              const std::string& upgraded_hash) {
   UserSession session{.id = NewSessionId()};
   const std::string refresh_token = NewRefreshToken(known.name, session.id);
-  const auto begun = vault_.Transact([&](Transaction& transaction) -> AuthResult<bool> {
+  const auto begun = vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
     const std::string record = UserRecordName(known.name);
     const auto text = transaction.Read(record);
     User user = text ? UserFromJson(*text) : User();
@@ -94,7 +132,7 @@ AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& k
     if (const auto good = Apply(attributes, user, session); !good) {
       return refuse(good.error());
     }
-    if (const auto good = UseCode(user, code); !good) {
+    if (const auto good = UseCode(caller, user, code); !good) {
       return refuse(good.error());
     }
     if (!upgraded_hash.empty()) {
@@ -114,21 +152,23 @@ AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& k
     session.peer = caller.peer;
     session.client = Printable(caller.client);
     user.sessions.push_back(session);
+    NoteLoginAddress(user, caller.peer);
+    ChargeToUser(transaction, user, UserGrowth::kLogin);
     transaction.Write(record, ToJson(user));
     LogDone(transaction, caller, "LOG_IN", user.name,
             {{"session", session.id},
              {"account", std::to_string(session.account)},
              {"permissions", PermissionText(session.permissions, ',')}});
-    return true;
+    return user;
   });
   if (!begun) {
     return std::unexpected(begun.error());
   }
-  return TokensFor(known.name, session, refresh_token);
+  return TokensFor(*begun, session, refresh_token);
 }
 
 AuthResult<bool> UserService::Apply(const SessionAttributes& attributes, const User& user,
-                                    UserSession& session) {
+                                    UserSession& session) const {
   session.account = attributes.account.value_or(user.accounts.at(0).id);
   const auto account = std::ranges::find(user.accounts, session.account, &UserAccount::id);
   if (account == user.accounts.end()) {
@@ -142,16 +182,29 @@ AuthResult<bool> UserService::Apply(const SessionAttributes& attributes, const U
   if ((session.permissions & kPermissionWithdraw) != 0 && user.totp_secret.empty()) {
     return Refuse(AuthErrorKind::kNotAllowed, "A login with WITHDRAW needs an authenticator.");
   }
-  return CheckRoles(user, session.account, session.permissions);
+  const auto allowed = CheckRoles(user, session.account, session.permissions);
+  return allowed ? DropProgramPermissions(session) : allowed;
 }
 
-AuthResult<Tokens> UserService::TokensFor(const std::string& user, const UserSession& session,
+AuthResult<bool> UserService::DropProgramPermissions(UserSession& session) const {
+  session.permissions &= settings_.separates_duties ? ~kProgramPermissions : UINT32_MAX;
+  if (session.permissions == 0) {
+    return Refuse(AuthErrorKind::kNotAllowed,
+                  "RELAY, CUSTODY and FEED are for the API keys of programs, not for logins.");
+  }
+  return true;
+}
+
+AuthResult<Tokens> UserService::TokensFor(const User& user, UserSession session,
                                           std::string refresh_token) {
-  auto access_token = tokens_.Issue(user, session);
+  if (IsHeldAfterReset(user, NowMs())) {
+    session.permissions = HeldPermissionsOf(session.permissions);
+  }
+  auto access_token = tokens_.Issue(user.name, session);
   if (!access_token) {
     return std::unexpected(access_token.error());
   }
-  return Tokens{.user = user,
+  return Tokens{.user = user.name,
                 .access_token = std::move(*access_token),
                 .refresh_token = std::move(refresh_token),
                 .expires_in_s = kTokenLifeS};
@@ -164,11 +217,12 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
   }
   const std::string hash = Fingerprint(refresh_token);
   const std::string next = NewRefreshToken(token->user, token->session);
+  User user;
   UserSession refreshed;  // no id: the session has ended
   const auto renewed = vault_.Transact([&](Transaction& transaction) -> AuthResult<bool> {
     const std::string record = UserRecordName(token->user);
     const auto text = transaction.Read(record);
-    User user = text ? UserFromJson(*text) : User();
+    user = text ? UserFromJson(*text) : User();
     const auto session = std::ranges::find(user.sessions, token->session, &UserSession::id);
     if (session == user.sessions.end() || session->expires_ms <= NowMs() ||
         session->created_ms < SessionsValidFromMs(transaction)) {
@@ -195,6 +249,10 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
     if (session->permissions == 0) {
       return Refuse(AuthErrorKind::kNotAllowed, "WITHDRAW cannot be refreshed: log in again.");
     }
+    if (auto allowed = DropProgramPermissions(*session); !allowed) {
+      return allowed;
+    }
+    NoteFunds(transaction, user);
     session->spent_hash = std::exchange(session->refresh_hash, Fingerprint(next));
     session->used_ms = NowMs();
     session->expires_ms = NowMs() + kSessionLifeMs;
@@ -208,7 +266,7 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
   if (!renewed) {
     return std::unexpected(renewed.error());
   }
-  return *renewed ? TokensFor(token->user, refreshed, next) : Refuse(AuthErrorKind::kNotLoggedIn);
+  return *renewed ? TokensFor(user, refreshed, next) : Refuse(AuthErrorKind::kNotLoggedIn);
 }
 
 AuthResult<LoggedIn> UserService::Authenticate(std::string_view access_token) {
@@ -227,9 +285,10 @@ AuthResult<LoggedIn> UserService::Authenticate(std::string_view access_token) {
         session->created_ms < SessionsValidFromMs(transaction)) {
       return Refuse(AuthErrorKind::kNotLoggedIn);
     }
+    const std::uint32_t permissions = session->permissions;
     return LoggedIn{.user = std::move(user),
                     .session = (*claims)->session,
-                    .permissions = (*claims)->permissions,
+                    .permissions = permissions,
                     .account = (*claims)->account.value()};
   });
 }

@@ -120,7 +120,8 @@ class Vault {
         case CommitResult::kFull:
           return Refuse(AuthErrorKind::kConflict,
                         transaction.priority_ == RecordPriority::kSurplus
-                            ? "This user has created too many API keys. Try again tomorrow."
+                            ? "The user store has no room for more keys or accounts of this user. "
+                              "Deposit funds if there are none, or try again tomorrow."
                             : "The user store is full.");
         case CommitResult::kFailed:
           return Refuse(AuthErrorKind::kStoreFailed);

@@ -1,48 +1,80 @@
 #include "services/auth/credentials/attempt_limits.h"
 
-#include <algorithm>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
 
 #include "gateway/customer_address.h"
 
 namespace lockstep {
+namespace {
 
-std::optional<std::uint32_t> AttemptLimits::CountLogin(std::string_view address,
-                                                       std::string_view name,
-                                                       std::int64_t wall_ns) {
-  const std::lock_guard lock(mutex_);
-  const std::string user(name);
-  std::uint32_t wait_s = 0;
-  const auto take = [&](Counts& counts, const std::string& key, std::uint64_t limit) {
-    if (++counts.At(key, wall_ns) > limit) {
-      wait_s = std::max(wait_s, counts.SecondsLeft(wall_ns));
-    }
-  };
-  take(by_address_, CustomerKey(address), settings_.by_address_per_minute);
-  if (wait_s == 0) {  // a blocked address must not use up a user name's attempts
-    take(by_name_minute_, user, settings_.by_name_per_minute);
-    take(by_name_hour_, user, settings_.by_name_per_hour);
-  }
-  return wait_s == 0 ? std::nullopt : std::optional(wait_s);
+std::string NameAndAddress(const AttemptSource& source) {
+  return std::string(source.name) + " " + CustomerKey(source.address);
 }
 
-std::optional<std::uint32_t> AttemptLimits::WaitForCode(std::string_view name,
-                                                        std::int64_t wall_ns) {
-  const std::lock_guard lock(mutex_);
-  const std::string user(name);
-  if (by_name_hour_.At(user, wall_ns) >= settings_.by_name_per_hour) {
-    return by_name_hour_.SecondsLeft(wall_ns);
+std::string WrongCodeKey(const AttemptSource& source) {
+  return source.is_familiar ? NameAndAddress(source) : std::string(source.name);
+}
+
+}  // namespace
+
+void AttemptLimits::Windows::Add(const std::string& key, std::int64_t wall_ns) {
+  ++minute.At(key, wall_ns);
+  ++hour.At(key, wall_ns);
+}
+
+std::optional<std::uint32_t> AttemptLimits::WaitFor(Windows& windows, const std::string& key,
+                                                    std::uint64_t shares,
+                                                    std::int64_t wall_ns) const {
+  if (windows.hour.At(key, wall_ns) >= shares * settings_.by_name_per_hour) {
+    return windows.hour.SecondsLeft(wall_ns);
   }
-  if (by_name_minute_.At(user, wall_ns) >= settings_.by_name_per_minute) {
-    return by_name_minute_.SecondsLeft(wall_ns);
+  if (windows.minute.At(key, wall_ns) >= shares * settings_.by_name_per_minute) {
+    return windows.minute.SecondsLeft(wall_ns);
   }
   return std::nullopt;
 }
 
-void AttemptLimits::RecordWrongCode(std::string_view name, std::int64_t wall_ns) {
+std::optional<std::uint32_t> AttemptLimits::CountAddress(std::string_view address,
+                                                         std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
-  const std::string user(name);
-  ++by_name_minute_.At(user, wall_ns);
-  ++by_name_hour_.At(user, wall_ns);
+  if (++by_address_.At(CustomerKey(address), wall_ns) > settings_.by_address_per_minute) {
+    return by_address_.SecondsLeft(wall_ns);
+  }
+  return std::nullopt;
+}
+
+// A refused attempt checks no password, so it does not count.
+std::optional<std::uint32_t> AttemptLimits::CountPassword(const AttemptSource& source,
+                                                          std::int64_t wall_ns) {
+  const std::lock_guard lock(mutex_);
+  Windows& own = source.is_familiar ? familiar_ : unfamiliar_;
+  const std::string key = NameAndAddress(source);
+  if (const auto wait_s = WaitFor(own, key, 1, wall_ns)) {
+    return wait_s;
+  }
+  if (!source.is_familiar) {
+    const std::string name(source.name);
+    if (const auto wait_s = WaitFor(unfamiliar_by_name_, name, kUnfamiliarShares, wall_ns)) {
+      return wait_s;
+    }
+    unfamiliar_by_name_.Add(name, wall_ns);
+  }
+  own.Add(key, wall_ns);
+  return std::nullopt;
+}
+
+std::optional<std::uint32_t> AttemptLimits::WaitForCode(const AttemptSource& source,
+                                                        std::int64_t wall_ns) {
+  const std::lock_guard lock(mutex_);
+  return WaitFor(wrong_codes_, WrongCodeKey(source), 1, wall_ns);
+}
+
+void AttemptLimits::RecordWrongCode(const AttemptSource& source, std::int64_t wall_ns) {
+  const std::lock_guard lock(mutex_);
+  wrong_codes_.Add(WrongCodeKey(source), wall_ns);
 }
 
 std::optional<std::uint32_t> AttemptLimits::CountRegistration(std::string_view address,

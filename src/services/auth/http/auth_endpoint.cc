@@ -57,6 +57,8 @@ constexpr std::array kEndpoints = {
     AuthEndpoint{kDelete, "/auth/v1/key", false, &auth_api::RevokeKey},
     AuthEndpoint{kGet, "/auth/v1/customer", false, &auth_api::ShowCustomer},
     AuthEndpoint{kPost, "/auth/v1/customer/reset", false, &auth_api::ResetCustomerLogin},
+    AuthEndpoint{kPost, "/auth/v1/customer/lift-hold", false, &auth_api::LiftCustomerHold},
+    AuthEndpoint{kPost, "/auth/v1/customer/grant", false, &auth_api::GrantToKey},
     AuthEndpoint{kGet, "/auth/v1/import", false, &auth_api::ShowUsersForImport},
     AuthEndpoint{kPost, "/auth/v1/import", false, &auth_api::ImportCustomers},
     AuthEndpoint{kGet, "/.well-known/jwks.json", false, &ShowTokenKeys},

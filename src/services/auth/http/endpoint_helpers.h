@@ -96,6 +96,8 @@ Response RemoveTotp(AuthService& service, const AuthRequest& request);
 Response AddAccount(AuthService& service, const AuthRequest& request);
 Response ShowCustomer(AuthService& service, const AuthRequest& request);
 Response ResetCustomerLogin(AuthService& service, const AuthRequest& request);
+Response LiftCustomerHold(AuthService& service, const AuthRequest& request);
+Response GrantToKey(AuthService& service, const AuthRequest& request);
 Response ShowUsersForImport(AuthService& service, const AuthRequest& request);
 Response ImportCustomers(AuthService& service, const AuthRequest& request);
 Response ShowKeys(AuthService& service, const AuthRequest& request);

@@ -1,4 +1,4 @@
-// The HTTP endpoints with which operators look up, reset and import customers.
+// The HTTP endpoints with which operators look up, reset and import customers, and grant permissions.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -12,6 +12,7 @@
 
 #include "auth/feed/key_change.h"
 #include "auth/key_store.h"
+#include "auth/permission_names.h"
 #include "auth/signed_routes.h"
 #include "base/strings.h"
 #include "gateway/api/api_error.h"
@@ -31,6 +32,7 @@
 #include "services/auth/feed_service.h"
 #include "services/auth/http/auth_endpoint.h"
 #include "services/auth/http/endpoint_helpers.h"
+#include "services/auth/key_service.h"
 #include "services/auth/user_import.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_service.h"
@@ -59,6 +61,8 @@ struct OperatorRoute {
   std::uint32_t roles;  // besides ADMIN
   const char* refusal;
   const char* action = nullptr;  // in the audit log; null: a refusal is not logged
+  // A program's key may be in the hands of an operator, who would then count twice.
+  bool needs_person = false;
 };
 
 struct OperatorCall {
@@ -117,7 +121,9 @@ Response AsOperator(AuthService& service, const AuthRequest& request, const Oper
   if (!call) {
     return std::unexpected(call.error());
   }
-  if ((call->permissions & (kPermissionAdmin | route.roles)) != 0) {
+  const bool is_program = (call->permissions & kProgramPermissions) != 0;
+  if ((call->permissions & (kPermissionAdmin | route.roles)) != 0 &&
+      !(route.needs_person && is_program)) {
     return serve(*call, reader);
   }
   const AuthError error = MakeAuthError(AuthErrorKind::kNotAllowed, route.refusal);
@@ -127,6 +133,15 @@ Response AsOperator(AuthService& service, const AuthRequest& request, const Oper
   return service.vault().Transact([&](Vault::Transaction& transaction) -> Response {
     return LogRefused(transaction, call->caller, route.action, "", error);
   });
+}
+
+// Returns a name that is the same for all accounts, keys and logins of one operator.
+AuthResult<std::string> OperatorNameOf(AuthService& service, const OperatorCall& call) {
+  auto name = FindOwner(service.vault(), call.caller.operator_account);
+  if (!name && name.error().kind == AuthErrorKind::kNotFound) {  // a key of the exchange itself
+    return "account " + std::to_string(call.caller.operator_account);
+  }
+  return name;
 }
 
 AuthResult<User> FindCustomer(AuthService& service, ParameterReader& reader) {
@@ -216,18 +231,16 @@ Response ResetCustomerLogin(AuthService& service, const AuthRequest& request) {
     if (const auto wait_s = service.users().CountReset(call.caller.operator_account)) {
       return std::unexpected(TooManyAttempts(*wait_s));
     }
-    auto operator_name = FindOwner(service.vault(), call.caller.operator_account);
-    if (!operator_name && operator_name.error().kind != AuthErrorKind::kNotFound) {
-      return std::unexpected(operator_name.error());
-    }
-    if (!operator_name) {  // a key of the exchange itself
-      operator_name = "account " + std::to_string(call.caller.operator_account);
+    const auto operator_name = OperatorNameOf(service, call);
+    if (!operator_name) {
+      return operator_name;
     }
     const CustomerReset reset{
         .user = user->name,
         .credential = what == "PASSWORD" ? Credential::kPassword : Credential::kAuthenticator,
         .request_id = call.request_id,
-        .operator_name = *operator_name};
+        .operator_name = *operator_name,
+        .begins_hold = service.users().separates_duties()};
     return Written(ResetCustomer(service.vault(), call.caller, reset), [&](const auto& outcome) {
       return JsonObject([&](JsonWriter& json) {
         json.Field("act", "RESET_" + std::string(what));
@@ -239,6 +252,60 @@ Response ResetCustomerLogin(AuthService& service, const AuthRequest& request) {
         json.Field("withdrawalsHeldUntil", outcome.held_until_ms);
       });
     });
+  };
+  return AsOperator(service, request, kRoute, serve);
+}
+
+Response LiftCustomerHold(AuthService& service, const AuthRequest& request) {
+  constexpr OperatorRoute kRoute{"POST /auth/v1/customer/lift-hold", kPermissionSupport,
+                                 "This needs SUPPORT or ADMIN, without RELAY, CUSTODY and FEED.",
+                                 "LIFT_HOLD", true};
+  const auto serve = [&](const OperatorCall& call, ParameterReader& reader) -> Response {
+    const auto user = FindCustomer(service, reader);
+    const auto operator_name = user ? OperatorNameOf(service, call) : std::unexpected(user.error());
+    if (!operator_name) {
+      return operator_name;
+    }
+    const CustomerReset reset{
+        .user = user->name, .request_id = call.request_id, .operator_name = *operator_name};
+    return Written(LiftResetHold(service.vault(), call.caller, reset), [](const User& lifted) {
+      return JsonObject([&](JsonWriter& json) {
+        json.Field("act", "LIFT_HOLD");
+        json.Field("name", lifted.name);
+        json.Field("withdrawalsHeldUntil", lifted.held_until_ms);
+      });
+    });
+  };
+  return AsOperator(service, request, kRoute, serve);
+}
+
+Response GrantToKey(AuthService& service, const AuthRequest& request) {
+  constexpr OperatorRoute kRoute{"POST /auth/v1/customer/grant", 0,
+                                 "This needs ADMIN, without RELAY, CUSTODY and FEED.", "GRANT",
+                                 true};
+  const auto serve = [&](const OperatorCall& call, ParameterReader& reader) -> Response {
+    const std::string api_key(reader.Mandatory("key"));
+    std::vector<std::string> names;
+    for (const std::string_view name : SplitAt(reader.Mandatory("permissions"), ',')) {
+      names.emplace_back(name);
+    }
+    const auto user = FindCustomer(service, reader);
+    const auto permissions = user ? PermissionsOf(names) : std::unexpected(user.error());
+    const auto operator_name =
+        permissions ? OperatorNameOf(service, call) : std::unexpected(permissions.error());
+    if (!operator_name) {
+      return operator_name;
+    }
+    return Written(
+        service.keys().Grant(call.caller, user->name, api_key, *permissions, *operator_name),
+        [](const ApiKey& key) {
+          return JsonObject([&](JsonWriter& json) {
+            json.Field("act", "GRANT");
+            json.Field("name", key.user);
+            json.Field("apiKey", key.api_key);
+            json.Field("permissions", PermissionText(key.permissions, ','));
+          });
+        });
   };
   return AsOperator(service, request, kRoute, serve);
 }
@@ -287,6 +354,13 @@ Response ImportCustomers(AuthService& service, const AuthRequest& request) {
       return std::unexpected(users.error());
     }
     import.code_life_ms = days * kMsOfDay;
+    if (import.renews_codes && service.users().separates_duties()) {
+      const auto operator_name = OperatorNameOf(service, call);
+      if (!operator_name) {
+        return operator_name;
+      }
+      import.resetter = *operator_name;
+    }
     return Written(ImportUsers(service.vault(), call.caller, import, *users), [](const auto& all) {
       return JsonObject([&](JsonWriter& json) { WriteListedUsers(json, all); });
     });

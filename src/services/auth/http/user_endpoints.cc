@@ -1,14 +1,22 @@
 // The HTTP endpoints for users, sessions, passwords and authenticators.
 #include <array>
 #include <cstddef>
+#include <expected>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "auth/permission_names.h"
 #include "base/hex.h"
+#include "protocol/text/json_writer.h"
+#include "services/auth/auth_service.h"
 #include "services/auth/credentials/totp.h"
+#include "services/auth/http/auth_endpoint.h"
 #include "services/auth/http/endpoint_helpers.h"
+#include "services/auth/http/json_body.h"
+#include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
+#include "services/auth/user_service.h"
 
 namespace lockstep::auth_api {
 namespace {
@@ -41,6 +49,9 @@ void WriteUser(JsonWriter& json, const User& user) {
   json.ListField("roles", PermissionNames(RolesOf(user)));
   json.Field("hasAuthenticator", !user.totp_secret.empty());
   json.Field("recoveryCodesLeft", user.recovery_hashes.size());
+  if (user.reset_hold_until_ms != 0) {
+    json.Field("heldUntil", user.reset_hold_until_ms);
+  }
   json.ObjectsField("accounts", user.accounts,
                     [&](const UserAccount& account) { WriteAccount(json, account); });
 }
