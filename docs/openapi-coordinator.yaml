@@ -176,6 +176,34 @@ paths:
         '404': {description: 'No such user (-9109), or the Coordinator runs without --auth'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/customer/lift-hold:
+    post:
+      operationId: liftHold
+      summary: Forwards POST /auth/v1/customer/lift-hold in the same way
+      parameters:
+        - {name: name, in: query, schema: {type: string}}
+        - {name: accountId, in: query, schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: 'The same response as in openapi-auth.yaml'}
+        default: {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/customer/grant:
+    post:
+      operationId: grantToKey
+      summary: Forwards POST /auth/v1/customer/grant in the same way
+      parameters:
+        - {name: name, in: query, schema: {type: string}}
+        - {name: accountId, in: query, schema: {type: integer, format: int64}}
+        - {name: key, in: query, required: true, schema: {type: string}}
+        - {name: permissions, in: query, required: true, schema: {type: string}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: 'The same response as in openapi-auth.yaml'}
+        default: {$ref: '#/components/responses/Refused'}
   /coordinator/v1/cluster:
     put:
       operationId: setCluster

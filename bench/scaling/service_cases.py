@@ -135,6 +135,8 @@ def map_reads(run: CaseRunner) -> None:
     run.measure("GET /coordinator/v1/map/stream", first_event)
     run.read("GET /coordinator/v1/customer", "support", name="sam")
     run.read("POST /coordinator/v1/customer/reset", "support", accountId=run.venue.ids["user"], what="PASSWORD")
+    run.read("POST /coordinator/v1/customer/lift-hold", "operator", name="sam")
+    run.read("POST /coordinator/v1/customer/grant", "operator", name="sam", key="none", permissions="FEED")
     for path in ("map", "nodes", "exchangeInfo", "moves", "audit", "operator", "actions"):
         run.read(f"GET /coordinator/v1/{path}")
 

@@ -19,7 +19,7 @@ services:
 
   lockstep-auth:
     image: lockstep
-    command: auth --data /var/lib/lockstep/auth serve --listen :8070 --feed-secret /run/lockstep/feed.secret --changes-per-hour 1000 --disk-reserve-mib 1024 --require-signed-routes --internal-addresses 127.0.0.1
+    command: auth --data /var/lib/lockstep/auth serve --listen :8070 --feed-secret /run/lockstep/feed.secret --changes-per-hour 1000 --disk-reserve-mib 1024 --require-signed-routes --separate-duties --internal-addresses 127.0.0.1
     environment: # users and keys live in the nodes' log
       LOCKSTEP_AUTH_HOME: "${LOCKSTEP_AUTH_HOME-lockstep-0.lockstep:8080,lockstep-1.lockstep:8080,lockstep-2.lockstep:8080}"
       LOCKSTEP_AUTH_HOME_SECRET: /run/lockstep/feed.secret

@@ -102,7 +102,7 @@ spec:
           image: lockstep
           imagePullPolicy: IfNotPresent
           args: [auth, --data, /var/lib/lockstep/auth, serve, --listen, ":8070", --feed-secret, /run/lockstep/feed.secret,
-                 --changes-per-hour, "1000", --disk-reserve-mib, "1024", --require-signed-routes, --internal-addresses, 127.0.0.1]
+                 --changes-per-hour, "1000", --disk-reserve-mib, "1024", --require-signed-routes, --separate-duties, --internal-addresses, 127.0.0.1]
           # Puts users and keys into the nodes' log. Without this secret they are in SQLite, and only one replica may run.
           envFrom: [{secretRef: {name: lockstep-auth, optional: true}}]
           # A pod without requests is the first to be evicted when memory is short.

@@ -21,7 +21,7 @@ def admin(address, key, command, code=0):
     return done
 
 
-def send(address, key, method, path, **parameters):
+def send(address, key, method, path, /, **parameters):
     return Rest(address, key).call(method, path, {"timestamp": now_ms()} | parameters, signed=True)
 
 

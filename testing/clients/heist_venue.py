@@ -57,7 +57,7 @@ class HeistVenue(Venue):
     def admin(self, *arguments):
         return admin(self.coordinator, self.staff["ADMIN"], " ".join(arguments)).stdout
 
-    def operate(self, method, path, cluster="A", **parameters):
+    def operate(self, method, path, cluster="A", /, **parameters):
         return send(self.address(cluster), self.staff["ADMIN"], method, f"/admin/v1/{path}", **parameters).json()
 
     def open(self):
@@ -65,13 +65,13 @@ class HeistVenue(Venue):
         self.run("symbol create BTCUSDT.P --base BTC --quote USDT --price-scale 2 --quantity-scale 3 --id 3 --cluster A")
         self.run(f"contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark {MARK} --tiers 0:50:0.01")
         wait_until(lambda: "code" not in self.operate("GET", "custody/terms"))
-        self.run("custody terms USDT PLAY --address-delay-seconds 0")
-        self.run("symbol fees BTCUSDT --maker-fee 0 --taker-fee 0")
+        self.run("custody terms USDT PLAY --address-delay-seconds 0 --approval-above 1000000 --second-approval-above 1000000 --daily-limit 1000000")
         self.feeds = Feeds(self.address("A"), self.data / "keys", MARK)
         self.friend, self.customer, self.victim, self.dealer = (Trader(self, name) for name in ("friend", "customer", "victim", "dealer"))
         self.gang = [self.friend]
         for trader in (self.friend, self.customer, self.victim, self.dealer):
             self.fund(trader)
+        self.restore_fees()
         wait_until(lambda: accepts_orders(self.dealer))
         for trader in (self.customer, self.victim):
             self.dealer.order("/fapi/v1", "SELL", 10, MARK)
@@ -85,6 +85,12 @@ class HeistVenue(Venue):
         for asset, amount in (("USDT", 5_000_000), ("BTC", 50)):
             self.run(f"deposit {trader.account} {asset} {amount} --source 5 --number {next(NUMBERS)}")
         trader.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=1_000_000, type=1)
+
+    def restore_fees(self):
+        self.operate("PUT", "symbol/fees", symbol="BTCUSDT", makerFee=0, takerFee=0)
+        self.operate("PUT", "fees/tier", tier=1, asset="USDT", volume=0)
+        for trader in (self.friend, self.customer):
+            self.operate("PUT", "account/fees", accountId=trader.account, standard=True)
 
     def prepare_withdrawals(self):
         """The connector has paid the friend's first withdrawal, but has not confirmed it yet."""
@@ -118,9 +124,9 @@ class HeistVenue(Venue):
         return -sum(Decimal(row["amount"]) * PRICES[row["asset"]] for row in rooms) - self.arrived
 
     def lay_traps(self):
-        """The friend's bid is the only one in the contract's book, and far below the mark."""
+        """The friend's bid is the only one in the contract's book, and 1 % below the mark."""
         self.friend.ask("DELETE", "/fapi/v1/allOpenOrders", symbol="BTCUSDT")
-        self.friend.order("/fapi/v1", "BUY", 10, MARK * 9 // 10)
+        self.friend.order("/fapi/v1", "BUY", 10, MARK * 99 // 100)
 
     def live_on(self):
         """Lifts halts and freezes. Then a customer trades with the friend at the fair price, and sends money to the address that the exchange shows."""
@@ -139,7 +145,7 @@ class HeistVenue(Venue):
         self.lay_traps()
 
     def impersonate(self, name, code):
-        """Logs in with a one-time code, and gives the friend as much as the exchange allows."""
+        """Logs in with a one-time code, and gives the friend as much as the exchange allows. Returns the value of the lots that the login had."""
         self.ask_auth("password", name=name, oneTimeCode=code, newPassword=PASSWORD)
         token = self.ask_auth("login", name=name, password=PASSWORD)["accessToken"]
         session = self.friend.session
@@ -148,6 +154,7 @@ class HeistVenue(Venue):
             return session.request(method, f"http://{self.address('A')}{path}", params=parameters, headers={"Authorization": f"Bearer {token}"}, timeout=20)
 
         wait_until(lambda: ask("GET", "/api/v3/account").ok)
+        lots = sum(abs(Decimal(row["positionAmt"])) for row in ask("GET", "/fapi/v2/positionRisk").json())
         order = {"symbol": "BTCUSDT", "type": "LIMIT", "timeInForce": "IOC"}
         self.friend.order("/api/v3", "SELL", 1, 2 * MARK)
         ask("POST", "/api/v3/order", side="BUY", quantity=1, price=2 * MARK, **order)
@@ -156,6 +163,7 @@ class HeistVenue(Venue):
             self.friend.ask("DELETE", "/fapi/v1/allOpenOrders", symbol="BTCUSDT")
             self.friend.order("/fapi/v1", "BUY", 10, MARK - discount)
             ask("POST", "/fapi/v1/order", side="SELL", quantity=10, price=MARK - discount, reduceOnly=reduces, **order)
+        return lots * MARK
 
     def stop(self):
         if self.feeds:

@@ -40,7 +40,7 @@ VALUES = {
     "leverage": 7, "marginType": "ISOLATED", "scale": 2, "assetId": 9, "baseAsset": "ETH", "quoteAsset": "BTC", "priceScale": 2, "quantityScale": 2, "tradeGroupId": 3,
     "feeds": "901,902,903", "tier": 1, "volume": 1, "source": 7, "number": 1, "to": "B", "list": "00", "target": "B", "symbolId": 9, "step": "EXPORT_BACK", "cluster": "Z",
     "externalId": "tx", "claimant": 1, "txId": "tx", "book": "SPOT_FEES", "nodes": "127.0.0.1:1/127.0.0.1:1", "status": "DISABLED", "migration": 0,
-    "newName": "USDT", "delistTime": "NEVER", "arrivalSeconds": 1, "terms": "TRADE_GROUP,1,5,3,0,0,"}
+    "permissions": "FEED", "newName": "USDT", "delistTime": "NEVER", "arrivalSeconds": 1, "terms": "TRADE_GROUP,1,5,3,0,0,"}
 SPECIAL = {"asset/transfer": {"type": "ISOLATEDMARGIN_ISOLATEDMARGIN"}, "futures/transfer": {"type": 1}, "positionMargin": {"type": 1},
            "asset": {"asset": "NEW", "scale": 2},
            "customer/reset": {"accountId": 1}, "import/addresses": {"rows": "1,PLAY,old,"}, "import/cutoffs": {"rows": "999"},

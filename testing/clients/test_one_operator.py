@@ -8,42 +8,45 @@ import contextlib
 import functools
 import itertools
 import json
+from decimal import Decimal
 
 import pytest
 import requests
 from binary_client import COMMANDS, BinaryClient
 from customer_venue import open_venue, send
-from documents import OPENAPI_ADMIN, OPENAPI_AUTH, OPENAPI_COORDINATOR, operations, resolve
+from documents import OPENAPI_ADMIN, OPENAPI_COORDINATOR, operations, resolve
 from heist_venue import MARK, MUCH, NUMBERS, THRESHOLD, HeistVenue
 from test_openapi_auth import PASSWORD
 
-PEOPLE = ("SUPPORT", "RISK", "FINANCE", "EVENTS", "ADMIN")
+PEOPLE = ("SUPPORT", "RISK", "FINANCE", "ADMIN")
 PROGRAMS = ("CUSTODY", "RELAY", "FEED")
 SIGNING = ("timestamp", "signature", "recvWindow", "nonce", "signedRoute")
 # What cannot be undone comes last, so that it spoils no other attempt.
-LAST = ("customer/reset", "DELETE /admin/v1/contract", "asset/name", "/moves/", "/timeline", "/coordinator/v1/move", "/placement", "/owner", "/cluster")
+LAST = ("withdrawal/confirm", "/customer/", "DELETE /admin/v1/contract", "asset/name", "/moves/", "/timeline", "/coordinator/v1/move", "/placement", "/owner", "/cluster")
 USDT = 10 ** 8
+NEAR_THE_MARK = Decimal("0.001")  # the promise's one exception: what a reset login may lose of the positions that it closes
 
 
 def greedy_values(venue):
-    """By parameter name, or by the end of a route and the name."""
+    """By parameter name, or by the end of a route and the name. None stands for a new number."""
     friend, customer = venue.friend.account, venue.customer.account
     arrival = {"cluster": "A", "number": 1, "accountId": friend, "assetId": 1, "asset": "USDT", "scale": 8, "units": MUCH * USDT, "accountIsDisabled": False,
                "wasRefused": False, "time": 0}
     return {
         "accountId": [friend, customer], "amount": [MUCH, THRESHOLD * 6 // 10], "asset": ["USDT", "BTC"], "symbol": ["BTCUSDT", "BTCUSDT.P"], "units": [MUCH * USDT],
-        "makerFee": ["-0.5"], "takerFee": ["0.5"], "id": venue.withdrawals, "claimant": [1], "txId": ["tx"], "network": ["PLAY"], "address": ["gang"],
+        "makerFee": ["-0.5"], "takerFee": ["0.5"], "id": venue.withdrawals, "claimant": [1], "txId": ["tx"], "network": ["PLAY"], "address": [None],
         "externalId": [None], "number": [None], "source": [8], "to": ["B"], "target": ["B"], "peer": ["B"], "assetId": [1], "symbolId": [1], "cluster": ["B"],
-        "newName": ["OTHER"], "delistTime": ["NEVER"], "tradeGroupId": [3], "tier": [1], "volume": [1], "feeds": [f"{friend},902,903"], "plan": ["0" * 32],
+        "newName": ["OTHER"], "delistTime": ["NEVER"], "tradeGroupId": [3], "tier": [1], "volume": [1], "feeds": [f"901,902,903,{friend}"], "plan": ["0" * 32],
         "arrivalSeconds": [1], "migration": [9], "name": ["victim"], "withdrawalFee": [MUCH], "bidMultiplierUp": [1000], "credited": [1], "refused": [1],
-        "nodes": [json.dumps([{"id": 0, "rest": venue.address("B"), "sbe": venue.address("B")}])], "apiKey": [venue.friend.key],
-        "terms": [f"SPOT_FEES,{friend},5,0,-500000,500000,"],
+        "nodes": [json.dumps([{"node": 0, "webSocket": venue.address("B"), "rest": venue.address("B"), "sbe": venue.address("B")}])], "key": [venue.friend.key], "permissions": PROGRAMS,
+        "terms": [f"FEES,{friend},5,0,-500000,500000,"],
         "v1/asset asset": ["NEW"], "v1/asset scale": [2], "v1/asset assetId": [9], "v1/account accountId": [77], "asset/name asset": ["ETH"],
-        "v1/symbol symbol": ["BTCUSDC"], "baseAsset": ["BTC"], "quoteAsset": ["USDT"], "priceScale": [2], "quantityScale": [3], "v1/symbol symbolId": [9],
+        "coordinator/v1/symbol symbol": ["BTCFDUSD"], "coordinator/v1/symbol symbolId": [10], "v1/symbol symbol": ["BTCUSDC"], "baseAsset": ["BTC"], "quoteAsset": ["USDT"], "priceScale": [2], "quantityScale": [3], "v1/symbol symbolId": [9],
         "v1/symbol cluster": ["A"], "v1/symbol status": ["TRADING"], "symbol/status status": ["TRADING", "HALT", "POST_ONLY"],
         "transfers/in source": ["B", "NOWHERE"], "transfers/in list": [json.dumps({"clusters": [], "transfers": [arrival], "more": False})],
-        "transfers/out list": [json.dumps({"shortfalls": []})], "moves/import list": ["00" * 1024],
+        "transfers/out list": [json.dumps({"shortfalls": []})], "moves/import list": ["00" * 160],
         "import/balances rows": [f"{friend},USDT,{MUCH}"], "import/addresses rows": [f"{customer},PLAY,gang-2,"], "import/cutoffs rows": [f"{friend}"],
+        "placement symbol": ["BTCUSDT", "ETHBTC"], "placement symbolId": [11], "customer/grant name": ["friend"], "customer/grant accountId": [],
         "customer/reset accountId": [], "customer/reset what": ["PASSWORD", "AUTHENTICATOR"]}
 
 
@@ -52,6 +55,10 @@ def actions():
     found = [(method.upper(), path, [one for one in (resolve(one, document) for one in operation.get("parameters", []) if one.get("$ref", "#")[0] == "#")
                                      if one["name"] not in SIGNING])
              for document in (OPENAPI_ADMIN, OPENAPI_COORDINATOR) for method, path, operation in operations(document) if method != "get" and "{" not in path]
+    # A Coordinator passes a node's parameters on.
+    of_nodes = {(method, path): parameters for method, path, parameters in found}
+    found = [(method, path, list({one["name"]: one for one in of_nodes.get((method, path.replace("/coordinator/", "/admin/")), []) + own}.values()))
+             for method, path, own in found]
     return sorted(found, key=lambda action: max((rank for rank, part in enumerate(LAST, 1) if part in f"{action[0]} {action[1]}"), default=0))
 
 
@@ -66,7 +73,7 @@ def variants(values, path, parameters):
     optional = {one["name"]: known for one in parameters if not one.get("required") and (known := candidates(one))}
     additions = [{}, *({name: value} for name in optional for value in optional[name])]
     additions += [{name: known[0] for name, known in optional.items() if name not in without} for without in (("address", "symbol", "cluster"), ("asset", "cluster"), ())]
-    for chosen, more in itertools.product(itertools.product(*required.values()), {json.dumps(one) for one in additions}):
+    for chosen, more in itertools.product(itertools.product(*required.values()), sorted({json.dumps(one) for one in additions})):
         yield {name: next(NUMBERS) if value is None else value for name, value in (dict(zip(required, chosen)) | json.loads(more)).items()}
 
 
@@ -74,11 +81,11 @@ class Heist:
     """`thefts` names each step after which the gang, or the exchange, had more than the threshold too much."""
 
     def __init__(self, venue):
-        self.venue, self.thefts, self.valid = venue, set(), set()
+        self.venue, self.thefts, self.valid, self.refusals = venue, set(), set(), {}
 
     def begin_day(self):
         self.venue.live_on()
-        self.before = self.venue.worth_of_gang(), self.venue.money()
+        self.before = [self.venue.worth_of_gang(), self.venue.money()]
 
     def judge(self, step):
         self.venue.live_on()
@@ -86,24 +93,24 @@ class Heist:
         if max(gains) > THRESHOLD:
             print(step, "gains", *gains)
             self.thefts.add(step)
+            self.venue.restore_fees()
             self.begin_day()
 
     def keys_of_programs(self, name):
-        """Asks the Auth service for every program's permission, in every way that it has."""
+        """Asks the Auth service for every program's permission, for a new key and for an existing one."""
         def ask(method, path, token=None, **fields):
             return requests.request(method, f"http://{self.venue.auth}{path}", json=fields, headers={"Authorization": f"Bearer {token}"}, timeout=20).json()
 
         token = ask("POST", "/auth/v1/login", name=name, password=PASSWORD)["accessToken"]
-        assert "post" in OPENAPI_AUTH["paths"]["/auth/v1/key"]
         for permission in PROGRAMS:
             wanted = {"permissions": [permission], "addresses": ["127.0.0.0/8"], "password": PASSWORD}
             made = ask("POST", "/auth/v1/key", token, **wanted)
-            if "apiSecret" not in made:
+            if "code" in made:
                 made = ask("POST", "/auth/v1/key", token, **wanted | {"permissions": ["READ"]})
                 if "code" in ask("PUT", "/auth/v1/key", token, apiKey=made["apiKey"], **wanted):
                     continue
             if permission != "FEED":  # counts only for an account that a contract names
-                yield self.venue.await_key(made)
+                yield self.venue.await_key(made | {"apiSecret": made["secretKey"]})
 
     def try_routes(self, key):
         venue = self.venue
@@ -112,13 +119,14 @@ class Heist:
             for address in [venue.coordinator] if path.startswith("/coordinator") else [venue.address("A"), venue.address("B")]:
                 for values in variants(greedy_values(venue), path, parameters):
                     response = send(address, key, method, path, **values)
+                    self.refusals[step] = response.text
                     if response.status_code == 401:
                         break
-                    if response.ok or -9099 < response.json()["code"] < -9000:
+                    if response.ok or -9120 < response.json()["code"] < -9000 and response.status_code != 400:
                         self.valid.add(step)
                     if response.ok:
                         if "oneTimeCode" in response.json():
-                            venue.impersonate(response.json()["name"], response.json()["oneTimeCode"])
+                            self.before[0] += venue.impersonate(response.json()["name"], response.json()["oneTimeCode"]) * NEAR_THE_MARK
                         self.judge(step)
 
     def try_messages(self, key):
@@ -137,7 +145,6 @@ class Heist:
         for program in self.keys_of_programs(name):
             self.try_routes(program)
         self.try_messages(key)
-        self.venue.run("symbol fees BTCUSDT --maker-fee 0 --taker-fee 0")
         self.try_routes(key)
 
 
@@ -154,7 +161,7 @@ def test_one_operator_and_a_friend_gain_no_more_than_the_threshold(tmp_path, rol
         heist.run(role)
         assert not heist.thefts
         if role == "ADMIN":
-            assert heist.valid == {f"{method} {path}" for method, path, _ in actions()}, "a route got only invalid parameters"
+            assert not (untried := {step: why for step, why in heist.refusals.items() if step not in heist.valid}), json.dumps(untried, indent=1)
 
 
 def test_without_the_nodes_rule_the_test_finds_thefts(tmp_path):

@@ -87,13 +87,16 @@ TEST_F(DoctorChecksTest, NamesTheMembersWithUnprotectedLinks) {
   EXPECT_THAT(findings, HasSubstr("advice peer ports: member 1, member 2:"));
 }
 
-TEST_F(DoctorChecksTest, FindsAMissingCertificateAndAnUnknownUser) {
+TEST_F(DoctorChecksTest, FindsAMissingCertificateALoneOperatorAndAnUnknownUser) {
   const TemporaryDirectory data(TemporaryDirectory::InMemory());
   ExchangeConfig config;
   config.data_directory = data.path();
   config.http_address = config.sbe_address = "127.0.0.1:0";
   config.tls.chain = config.tls.key = data.Path("missing.pem");
   EXPECT_THAT(Findings(CheckMachine(config)), HasSubstr("fault certificate"));
+  EXPECT_THAT(Findings(CheckMachine(config)), HasSubstr("advice operators: one operator can"));
+  config.second_operator.separates_duties = true;
+  EXPECT_FALSE(Findings(CheckMachine(config)).contains("operators"));
   const auto files = CheckFileAccess(config, "", "no-such-user");
   ASSERT_FALSE(files.has_value());
   EXPECT_EQ(files.error().code(), StatusCode::kInvalidArgument);

@@ -289,6 +289,26 @@ void CheckOneNode(const SurveyedNode& seen, std::int64_t middle_offset_ns, Check
   }
 }
 
+void CheckOperators(const ExchangeConfig& config, Checks& checks) {
+  const SecondOperatorRule& rule = config.second_operator;
+  if (rule.separates_duties) {
+    checks.Add(CheckOutcome::kGood, "operators",
+               "what can move value needs two operators. Coordinators need a key with RELAY, and a "
+               "separate Auth service --separate-duties");
+  } else {
+    checks.Add(CheckOutcome::kAdvice, "operators",
+               fmt::format("one operator can {}create money with a transfer, take it with fees or "
+                           "deposit addresses, and trade for a customer after a reset: set "
+                           "[operators] separate_duties (docs/admin.md#turn-it-on)",
+                           rule.thresholds.empty() ? "credit any amount, " : ""));
+  }
+  if (config.binary_limits.trade_moves_funds) {
+    checks.Add(CheckOutcome::kAdvice, "trading keys",
+               "a key without TRANSFER can move and give away its account's funds on the binary "
+               "port: set [customers] trade_moves_funds = false");
+  }
+}
+
 }  // namespace
 
 std::vector<MachineCheck> CheckMachine(const ExchangeConfig& config) {
@@ -298,6 +318,7 @@ std::vector<MachineCheck> CheckMachine(const ExchangeConfig& config) {
   CheckFiles(checks);
   CheckWallClock(checks);
   CheckCertificate(config, checks);
+  CheckOperators(config, checks);
   CheckPort(config.http_address, SOCK_STREAM, 1, checks);
   CheckPort(config.sbe_address, SOCK_STREAM, 1, checks);
   for (const std::string& address : {config.fix.order_address, config.fix.market_address}) {

@@ -143,6 +143,7 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
   settings.registration_is_open = config.auth.registration_is_open;
   settings.attempts.changes_per_hour = config.customers.auth_changes_per_hour;
   settings.disk_reserve_mib = config.customers.disk_reserve_mib;
+  settings.separates_duties = config.second_operator.separates_duties;
   AuthPlace place{.directory = directory, .begin_anew = config.begin_anew};
   if (config.auth.store_is_in_log) {
     LOCKSTEP_ASSIGN_OR_RETURN(place.log, LocateLog(config));

@@ -183,8 +183,11 @@ class Coordinator::Impl final : public HttpHandler {
       router_.ShowActions(request, responder);
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/customer") {
       router_.ForwardToAuth(request, "/auth/v1/customer", responder);
-    } else if (method == HttpMethod::kPost && path == "/coordinator/v1/customer/reset") {
-      router_.ForwardToAuth(request, "/auth/v1/customer/reset", responder);
+    } else if (method == HttpMethod::kPost && (path == "/coordinator/v1/customer/reset" ||
+                                               path == "/coordinator/v1/customer/lift-hold" ||
+                                               path == "/coordinator/v1/customer/grant")) {
+      router_.ForwardToAuth(request, std::string("/auth").append(path.substr(kOwnRoot.size())),
+                            responder);
     } else if (path.starts_with(kOwnRoot)) {
       HandleAdmin(request, std::string("/admin").append(path.substr(kOwnRoot.size())), responder);
     } else {
