@@ -97,7 +97,7 @@ lockstep_library(gateway/fix DEPENDS lockstep_gateway_binance)
 lockstep_library(admin/api COLD DEPENDS lockstep_client lockstep_auth)
 lockstep_library(admin NAME gateway_admin COLD DEPENDS lockstep_admin_api lockstep_gateway_ledger lockstep_audit)
 lockstep_library(recovery/reconcile NAME reconciliation COLD DEPENDS lockstep_admin_api)
-lockstep_library(recovery/backup NAME backup COLD DEPENDS lockstep_auth lockstep_client PkgConfig::ZSTD)
+lockstep_library(recovery/backup NAME backup COLD DEPENDS lockstep_admin_api PkgConfig::ZSTD)
 target_link_libraries(lockstep_backup PRIVATE CURL::libcurl EXPAT::EXPAT)
 lockstep_library(recovery/replay NAME log_replay COLD DEPENDS lockstep_engine lockstep_sequencer_journal lockstep_sequencer_aeron lockstep_history
   lockstep_backup)

@@ -11,6 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_route.h"
+
 namespace lockstep {
 namespace {
 
@@ -139,20 +141,22 @@ ClusterHandler::ClusterHandler(const Dependencies& deps)
 
 void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   static constexpr std::array kActions = {
-      Action{.path = "/cluster/v1/snapshot", .name = "TAKE_SNAPSHOT", .prepare = &Snapshot},
-      Action{.path = "/cluster/v1/step-down", .name = "STEP_DOWN", .prepare = &StepDown},
+      Action{.path = routes::kSnapshot.path, .name = "TAKE_SNAPSHOT", .prepare = &Snapshot},
+      Action{.path = routes::kStepDown.path, .name = "STEP_DOWN", .prepare = &StepDown},
       Action{.path = "/cluster/v1/crash", .name = "CRASH", .prepare = &Crash},
-      Action{.path = "/cluster/v1/purge", .name = "PURGE_LOG", .prepare = &Purge},
-      Action{.path = "/cluster/v1/rules", .name = "ACTIVATE_RULES", .prepare = &ActivateRules},
-      Action{.path = "/cluster/v1/recover", .name = "GIVE_UP_MEMBERS", .prepare = &GiveUpMembers},
-      Action{.path = "/cluster/v1/backup", .name = "BACK_UP", .prepare = &Backup},
-      Action{.path = "/cluster/v1/backup/end", .name = "END_BACKUP", .prepare = &EndBackup},
+      Action{.path = routes::kPurge.path, .name = "PURGE_LOG", .prepare = &Purge},
+      Action{
+          .path = routes::kActivateRules.path, .name = "ACTIVATE_RULES", .prepare = &ActivateRules},
+      Action{.path = routes::kRecover.path, .name = "GIVE_UP_MEMBERS", .prepare = &GiveUpMembers},
+      Action{.path = routes::kBeginBackup.path, .name = "BACK_UP", .prepare = &Backup},
+      Action{.path = routes::kEndBackup.path, .name = "END_BACKUP", .prepare = &EndBackup},
   };
   static constexpr std::array kReads = {
-      ReadEndpoint{.path = "/cluster/v1/backup", .name = "READ_BACKUP", .respond = &ShowBackup},
       ReadEndpoint{
-          .path = "/cluster/v1/backup/data", .name = "READ_BACKUP", .respond = &SendBackupData},
-      ReadEndpoint{.path = "/cluster/v1/log", .name = "READ_LOG", .respond = &SendLog},
+          .path = routes::kBackupState.path, .name = "READ_BACKUP", .respond = &ShowBackup},
+      ReadEndpoint{
+          .path = routes::kBackupData.path, .name = "READ_BACKUP", .respond = &SendBackupData},
+      ReadEndpoint{.path = routes::kLog.path, .name = "READ_LOG", .respond = &SendLog},
   };
   if (request.path() == kStatusPath) {
     if (request.method() != HttpMethod::kGet) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/api/admin_route.h"
 #include "base/status.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/parameter_reader.h"
@@ -12,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kPath = "/node/v1/revocation";
+constexpr std::string_view kPath = routes::kRevokeKey.path;
 // Part of the request id; unique to this handler.
 constexpr std::uint64_t kRevocationEndpoint = 3'000;
 

@@ -85,7 +85,7 @@ def test_no_user_gets_an_id_that_an_operator_has_opened(site):
 
         service.kill()
         assert error_of(client.ask(COMMANDS["CreateAccount"].encode(newAccount=10_006))[-1]) == "BACK_PRESSURED"
-    assert "-9026" in site.admin("account create 10007", code=1).stderr
+    assert "-9026" in site.admin("--wait 0 account create 10007", code=1).stderr
     site.admin("account create 7")
     site.admin("account disable 10008")
 

@@ -65,7 +65,7 @@ def test_a_freeze_outlasts_an_outage_of_a_cluster_and_the_coordinator(venue, mon
     frozen = venue.run("customer freeze bob", "RISK", code=1)
     assert frozen.stdout.count("cluster A: DONE") == frozen.stdout.count("cluster B: PENDING") == 2
     assert "not responding" in frozen.stdout and "keeps trying" in frozen.stderr
-    assert "cluster B is missing" in venue.run("customer show bob", code=1).stderr
+    assert "cluster B is missing" in venue.run("--wait 0 customer show bob", code=1).stderr
     venue.run("halt --all", "RISK", code=1)
     venue.run("resume --all", "RISK", code=1)
     pending = json.loads(venue.run("--json actions", "SUPPORT").stdout)
@@ -291,7 +291,7 @@ def test_an_export_follows_redirects_and_waits_for_the_rate_limit():
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         key = {"apiKey": "key", "apiSecret": "secret"}
         assert admin(address, key, "ledger").stdout == "head\n1\n2\n"
-        assert "HTTP 307" in admin(address, key, "asset list", 1).stderr
+        assert "HTTP 307" in admin(address, key, "--wait 0 asset list", 1).stderr
         server.shutdown()
     assert seen[1][0] == seen[2][0]
     assert urllib.parse.parse_qs(seen[4][0])["after"] == ["7"] and seen[4][1] - seen[3][1] >= 1

@@ -8,6 +8,7 @@
 #include <map>
 #include <string_view>
 
+#include "admin/api/admin_response.h"
 #include "base/assert.h"
 #include "base/status.h"
 #include "base/time_units.h"
@@ -217,7 +218,7 @@ Reply OperatorDesk::Reconcile(bool has_custody_record, std::int64_t max_requests
     return {0, map.error().message()};
   }
   const auto call = [&](const std::string& cluster, HttpMethod method, std::string_view path,
-                        const RestParameters& parameters) -> Result<std::string> {
+                        const RestParameters& parameters) -> AdminResult<std::string> {
     if (--max_requests < 0) {
       return Error(StatusCode::kUnavailable, "killed");
     }
@@ -229,8 +230,10 @@ Reply OperatorDesk::Reconcile(bool has_custody_record, std::int64_t max_requests
       if (!reply.IsRefusal() && method != HttpMethod::kGet) {
         steps_arrive_ns_ = Sim().now_ns() + 2 * kNsPerSecond;
       }
-      return Error(reply.IsRefusal() ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
-                   fmt::format("{} {} {}", path, ParameterOf(target, "step"), reply.body));
+      return std::unexpected(AdminStatus(
+          Status(reply.IsRefusal() ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
+                 fmt::format("{} {} {}", path, ParameterOf(target, "step"), reply.body)),
+          AdminResponse({.body = reply.body}).code));
     }
     return reply.body;
   };

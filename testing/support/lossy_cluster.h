@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/admin_response.h"
 #include "admin/api/cluster_facts.h"
 #include "base/time_units.h"
 #include "engine/matching_engine.h"
@@ -84,7 +85,7 @@ class LossyCluster {
                 " lost_after=" + std::to_string(position_));
   }
 
-  Result<std::string> Serve(bool is_read, std::string_view path, const std::string& query) {
+  AdminResult<std::string> Serve(bool is_read, std::string_view path, const std::string& query) {
     Fields fields;
     std::istringstream items(query);
     for (std::string item; std::getline(items, item, '&');) {
@@ -96,8 +97,9 @@ class LossyCluster {
     const std::string events =
         Send(path == kTimelinePath ? StepOf(fields) : PaymentOf(path, fields));
     if (!Events<sbe::Reject>().empty()) {
-      return Error(StatusCode::kInvalidArgument,
-                   query + ": " + events + (events.contains("number_forgotten") ? " -9015" : ""));
+      return std::unexpected(
+          AdminStatus(Status(StatusCode::kInvalidArgument, query + ": " + events),
+                      events.contains("number_forgotten") ? admin_code::kTooOld : 0));
     }
     const auto reports = Events<sbe::TimelineReport>();
     return "{\"result\":" + std::to_string(reports.empty() ? 0 : reports[0].result()) + "}";

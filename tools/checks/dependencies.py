@@ -52,7 +52,7 @@ LIBRARIES = {
     "admin/api": "net protocol client auth",
     "admin": "net protocol history client/routing auth auth/audit gateway gateway/api gateway/ledger admin/api",
     "recovery/reconcile": "net protocol client admin/api",
-    "recovery/backup": "net protocol client auth",
+    "recovery/backup": "net protocol client auth admin/api",
     "recovery/replay": "protocol engine history sequencer sequencer/journal sequencer/aeron recovery/backup",
     "services/store/etcd": "net protocol client auth",
     "services/store": "net protocol engine client auth services/store/etcd",
@@ -65,13 +65,13 @@ LIBRARIES = {
     "node/events/stream": "protocol protocol/events engine sequencer sequencer/journal recovery/replay",
     "node": "net net/web protocol protocol/events engine market_data market_data/streams history history/liabilities client client/routing auth auth/audit "
             "auth/feed sequencer sequencer/journal sequencer/aeron sequencer/members gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit "
-            "gateway/binance gateway/fix/session gateway/fix/server admin recovery/backup recovery/replay services/store services/auth services/relay "
-            "services/edge services/coordinator node/events/stream",
+            "gateway/binance gateway/fix/session gateway/fix/server admin/api admin recovery/backup recovery/replay services/store services/auth "
+            "services/relay services/edge services/coordinator node/events/stream",
     "apps/inspect/cut": "protocol engine history/liabilities",
     "apps/capacity": "net/web protocol engine",
     "apps/bots": "base/tables protocol client auth",
-    "apps/import": "base/tables net protocol client client/routing auth gateway/api gateway/ledger admin services/auth",
-    "apps/demo": "protocol engine client client/routing sequencer/journal sequencer/members admin apps/bots",
+    "apps/import": "base/tables net protocol client client/routing auth gateway/api gateway/ledger admin/api admin services/auth",
+    "apps/demo": "protocol engine client client/routing sequencer/journal sequencer/members admin/api admin apps/bots",
     "apps/deploy/layout": "net net/web protocol client/routing auth admin recovery/backup node",
     "apps": "base/tables net net/web protocol protocol/events engine market_data history/liabilities client client/routing auth auth/audit sequencer "
             "sequencer/journal sequencer/aeron sequencer/members admin/api admin recovery/reconcile recovery/backup recovery/replay services/store "

@@ -92,6 +92,7 @@ SUITES = {
 
 # The files of testing/clients and web/test that are not listed are in the rest.
 SCRIPTS = {
+    "test_admin_commands.py": rest_but_soak("test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_once"),
     "test_busy_migration.py": soak(),
     "test_continuity.py": soak("test_a_release_with_sqlite_moves_into_the_log_while_a_bot_trades"),
     "test_continuous_backup.py": soak("test_a_sound_backup_is_verified_and_its_age_is_checked", "test_a_restore_to_a_second_before_a_wrong_deposit"),

@@ -4,12 +4,12 @@
 #include <cstdio>
 #include <functional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
-#include "admin/api/operator_client.h"
-#include "apps/admin/admin_reads.h"
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
@@ -17,9 +17,9 @@
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
-#include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "net/http_request.h"
+#include "net/address.h"
+#include "protocol/text/json_reader.h"
 #include "services/feeder/utc_time.h"
 
 namespace lockstep {
@@ -28,10 +28,32 @@ namespace {
 // The options in this group of the help text select the Coordinator's path.
 constexpr char kCoordinatorOptions[] = "Options for a Coordinator";
 
-bool HasCoordinatorOption(const CLI::App& command) {
-  return std::ranges::any_of(command.get_options(), [](const CLI::Option* option) {
-    return option->get_group() == kCoordinatorOptions && option->count() != 0;
+AdminClient ClientOfCommand(const AdminArguments& arguments, const CLI::App& command) {
+  AdminClient client = arguments.Connect();
+  if (std::ranges::any_of(command.get_options(), [](const CLI::Option* option) {
+        return option->get_group() == kCoordinatorOptions && option->count() != 0;
+      })) {
+    client.UseCoordinatorPaths();
+  }
+  return client;
+}
+
+// A Coordinator responds with 200 once it has queued an action, whatever the clusters make of it.
+AdminStatus StatusOfAction(const AdminResponse& response) {
+  const std::string remainder = UnfinishedText(response.body);
+  if (remainder.empty()) {
+    return {};
+  }
+  AdminStatus status(StatusCode::kUnavailable, remainder);
+  JsonReader(response.json).TakeEach("clusters", [&](JsonReader outcome) {
+    const rapidjson::Value* const refusal = outcome.Find("response");
+    if (outcome.Text("state") == "REFUSED" && refusal != nullptr) {
+      status = {Status(StatusCode::kUnavailable, "cluster " + outcome.Text("cluster") +
+                                                     " refused: " + SerializeJson(*refusal)),
+                0, kHttpBadRequest};
+    }
   });
+  return status;
 }
 
 }  // namespace
@@ -49,32 +71,58 @@ RestParameters AdminArguments::ToRequest() const {
   return request;
 }
 
-int PrintAdminResponse(const AdminArguments& arguments, const Result<RestResponse>& response,
-                       AdminView view) {
-  if (!response) {
-    return FailCommand("admin", response.error());
-  }
-  const bool done = response->status == kHttpOk;
-  if (arguments.json) {
-    std::printf("%s\n", response->body.c_str());
-  } else if (done) {
-    std::fputs(AdminText(view, response->body).c_str(), stdout);
-  } else {
-    PrintError("admin", AdminErrorText(static_cast<int>(response->status), response->body));
-  }
-  const std::string remainder =
-      done && view == AdminView::kAction ? UnfinishedText(response->body) : "";
-  if (!remainder.empty()) {
-    std::fflush(stdout);
-    PrintError("admin", remainder);
-  }
-  return done && remainder.empty() ? 0 : kExitFailed;
+AdminClient AdminArguments::Connect(const std::string& addresses) const {
+  return {SplitAddresses(addresses.empty() ? http : addresses), key ? *key : FindOperatorKey(keys),
+          client};
 }
 
-int SendAdminRequest(const AdminArguments& arguments, const std::string& node, RestMethod method,
-                     std::string_view path, AdminView view) {
-  OperatorClient client(node, FindOperatorKey(arguments.keys));
-  return PrintAdminResponse(arguments, client.Send(method, path, arguments.ToRequest()), view);
+int AdminArguments::Fail(const AdminStatus& error) const {
+  if (failure == nullptr) {
+    return FailCommand("admin", error);
+  }
+  *failure = error;
+  return ExitCodeOf(error);
+}
+
+int PrintAdminResponse(const AdminArguments& arguments, const Result<AdminResponse>& response,
+                       AdminView view) {
+  if (const AdminStatus status = StatusOfResponse(response); !status.ok()) {
+    if (!response || !arguments.json || arguments.failure != nullptr) {
+      return arguments.Fail(status);
+    }
+    std::printf("%s\n", response->body.c_str());
+    return response->outcome.empty() ? kExitFailed : FailCommand("admin", response->outcome);
+  }
+  if (arguments.failure != nullptr) {
+    const AdminStatus status = StatusOfAction(*response);
+    return status.ok() ? 0 : arguments.Fail(status);
+  }
+  std::fputs((arguments.json ? response->body + "\n" : AdminText(view, response->body)).c_str(),
+             stdout);
+  std::fflush(stdout);
+  const std::string remainder = view == AdminView::kAction ? UnfinishedText(response->body) : "";
+  return remainder.empty() ? 0 : FailCommand("admin", remainder);
+}
+
+Result<AdminVenue> FindAdminVenue(AdminClient& client) {
+  const auto found = RequireOk(client.ReadPublic(routes::kMap));
+  if (!found) {
+    return found.error().http_status() == kHttpNotFound ? Result<AdminVenue>()
+                                                        : std::unexpected(found.error());
+  }
+  const auto map = ParsePartitionMap(found->body);
+  if (!map) {
+    return Error(map.error().code(), client.address() + ": " + map.error().message());
+  }
+  if (map->clusters.empty()) {
+    return Error(StatusCode::kNotFound, "the Coordinator's map has no clusters");
+  }
+  client.UseCoordinatorPaths();
+  AdminVenue venue{.is_coordinator = true, .clusters = {}, .map = *map};
+  for (const PartitionCluster& cluster : map->clusters) {
+    venue.clusters.push_back(cluster.name);
+  }
+  return venue;
 }
 
 CLI::App& AdminBuilder::Command(const char* name, const char* help) const {
@@ -120,59 +168,72 @@ void AdminBuilder::AllClustersFlag(CLI::App& command) {
       ->group(kCoordinatorOptions);
 }
 
-void AdminBuilder::Sends(CLI::App& command, RestMethod method, std::string_view path,
-                         AdminView view) const {
-  Calls(command, [given = arguments_, &command, method, path, view] {
-    const AdminVenue venue{.is_coordinator = HasCoordinatorOption(command)};
-    return SendAdminRequest(*given, given->http, method, venue.Path(path), view);
+void AdminBuilder::SecondKeysOption(CLI::App& command) const {
+  const auto read = [arguments = arguments_](const std::string& file) {
+    const auto key = FindOperatorKey(file);
+    if (!key || file.empty()) {
+      throw CLI::ValidationError("--second-keys", key ? "name a file" : key.error().message());
+    }
+    arguments->client.second_key = *key;
+  };
+  command.add_option_function<std::string>(
+      "--second-keys", read,
+      "File with another operator's key, which signs each request that needs two operators");
+}
+
+void AdminBuilder::Sends(CLI::App& command, AdminRoute route, AdminView view) const {
+  Calls(command, [given = arguments_, &command, route, view] {
+    return PrintAdminResponse(
+        *given, ClientOfCommand(*given, command).Send(route, given->ToRequest()), view);
   });
 }
 
-void AdminBuilder::Creates(CLI::App& command, std::string_view path,
-                           std::string_view preview_path) const {
+void AdminBuilder::Creates(CLI::App& command, AdminRoute route, AdminRoute preview) const {
   const CLI::Option* const dry_run =
       command.add_flag("--dry-run")
           ->description("Only show the scales and their ceilings, which can never be changed");
-  Calls(command, [given = arguments_, &command, dry_run, path, preview_path] {
-    const AdminVenue venue{.is_coordinator = HasCoordinatorOption(command)};
-    OperatorClient client(given->http, FindOperatorKey(given->keys));
+  Calls(command, [given = arguments_, &command, dry_run, route, preview] {
+    AdminClient client = ClientOfCommand(*given, command);
     if (dry_run->count() != 0 || !given->json) {
-      const auto preview =
-          client.Send(RestMethod::kGet, venue.Path(preview_path), given->ToRequest());
-      if (dry_run->count() != 0 || !preview) {
-        return PrintAdminResponse(*given, preview, AdminView::kPreview);
+      const auto shown = client.Send(preview, given->ToRequest());
+      if (dry_run->count() != 0 || !shown || !shown->IsDefinite()) {
+        return PrintAdminResponse(*given, shown, AdminView::kPreview);
       }
       // The action reports its own errors, and an older exchange has no previews.
-      if (preview->status == kHttpOk) {
-        std::fputs(AdminText(AdminView::kPreview, preview->body).c_str(), stderr);
+      if (shown->ok()) {
+        std::fputs(AdminText(AdminView::kPreview, shown->body).c_str(), stderr);
       }
     }
-    return PrintAdminResponse(*given,
-                              client.Send(RestMethod::kPost, venue.Path(path), given->ToRequest()),
-                              AdminView::kAction);
+    return PrintAdminResponse(*given, client.Send(route, given->ToRequest()));
   });
 }
 
 void AdminBuilder::Calls(CLI::App& command, std::function<int()> run) const {
-  command.final_callback([&exit_code = exit_code_, run = std::move(run)] { exit_code = run(); });
+  command.final_callback([&exit_code = exit_code_, &command, run = std::move(run)] {
+    // `transfers` is a command itself, unless a subcommand follows it.
+    const auto follows = [](const CLI::App* below) {
+      return below->parsed() && !below->get_name().empty();
+    };
+    if (std::as_const(command).get_subcommands(follows).empty()) {
+      exit_code = run();
+    }
+  });
 }
 
-void AdminBuilder::SendsToVenue(CLI::App& command, RestMethod method, std::string_view path,
-                                AdminView view) const {
-  CallsVenue(command, [method, path, view](const VenueContext& context) {
-    const auto response =
-        context.client.Send(method, context.venue.Path(path), context.arguments.ToRequest());
-    return PrintAdminResponse(context.arguments, response, view);
+void AdminBuilder::SendsToVenue(CLI::App& command, AdminRoute route, AdminView view) const {
+  CallsVenue(command, [route, view](const VenueContext& context) {
+    return PrintAdminResponse(context.arguments,
+                              context.client.Send(route, context.arguments.ToRequest()), view);
   });
 }
 
 void AdminBuilder::CallsVenue(CLI::App& command,
                               std::function<int(const VenueContext&)> run) const {
   Calls(command, [given = arguments_, run = std::move(run)] {
-    OperatorClient client(given->http, FindOperatorKey(given->keys));
+    AdminClient client = given->Connect();
     const auto venue = FindAdminVenue(client);
     return venue ? run({.arguments = *given, .client = client, .venue = *venue})
-                 : FailCommand("admin", venue.error());
+                 : given->Fail(venue.error());
   });
 }
 

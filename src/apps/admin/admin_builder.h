@@ -6,23 +6,30 @@
 #include <functional>
 #include <list>
 #include <memory>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
-#include "apps/admin/admin_reads.h"
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/admin/admin_text.h"
 #include "base/status.h"
-#include "client/rest/rest_client.h"
+#include "client/credentials.h"
 #include "client/rest/rest_request.h"
+#include "client/routing/partition_map.h"
 
 namespace lockstep {
 
 struct AdminArguments {
-  std::string http = "127.0.0.1:8080";
+  std::string http = "127.0.0.1:8080";  // one address, or a list
   std::string keys;
+  std::optional<Credentials> key;  // replaces `keys`
+  AdminClientOptions client;
   bool json = false;
+  // Not null: another command runs this one. It prints no response, and stores a failure here.
+  AdminStatus* failure = nullptr;
   // Request parameters that the selected subcommand sets itself.
   std::vector<std::pair<std::string, std::string>> parameters;
   struct BoundOption {
@@ -34,19 +41,32 @@ struct AdminArguments {
 
   // Returns `parameters` and the options that were given.
   [[nodiscard]] RestParameters ToRequest() const;
+  // `addresses` is a list; empty: that of `http`.
+  [[nodiscard]] AdminClient Connect(const std::string& addresses = {}) const;
+  // Prints or stores the error, and returns the exit code.
+  [[nodiscard]] int Fail(const AdminStatus& error) const;
 };
 using SharedAdminArguments = std::shared_ptr<AdminArguments>;
 
-// Both print the response and return an exit code. An incomplete action is a failure.
+// Returns an exit code. An incomplete action is a failure.
 [[nodiscard]] int PrintAdminResponse(const AdminArguments& arguments,
-                                     const Result<RestResponse>& response, AdminView view);
-[[nodiscard]] int SendAdminRequest(const AdminArguments& arguments, const std::string& node,
-                                   RestMethod method, std::string_view path, AdminView view);
+                                     const Result<AdminResponse>& response,
+                                     AdminView view = AdminView::kAction);
+
+// Where the admin API for all clusters is, as seen from one address.
+struct AdminVenue {
+  bool is_coordinator = false;
+  std::vector<std::string> clusters = {""};  // without a Coordinator, one empty name
+  PartitionMap map = {};
+};
+
+// At a Coordinator, also makes the client use the Coordinator's paths.
+[[nodiscard]] Result<AdminVenue> FindAdminVenue(AdminClient& client);
 
 // What a command that may span clusters works with.
 struct VenueContext {
   const AdminArguments& arguments;
-  OperatorClient& client;
+  AdminClient& client;
   const AdminVenue& venue;
 };
 
@@ -70,17 +90,17 @@ class AdminBuilder {
   // embedded in an exchange needs that, because /admin belongs to the exchange.
   void ClusterOption(CLI::App& command) const;
   static void AllClustersFlag(CLI::App& command);
+  // For a command of so many requests that two operators would take many turns.
+  void SecondKeysOption(CLI::App& command) const;
 
-  // Each command takes one of these. `path` must be a string literal.
-  void Sends(CLI::App& command, RestMethod method, std::string_view path,
-             AdminView view = AdminView::kAction) const;
-  // Like Sends with POST, but first prints the ceilings from `preview_path` on stderr, so that the
+  // Each command takes one of these.
+  void Sends(CLI::App& command, AdminRoute route, AdminView view = AdminView::kAction) const;
+  // Like Sends, but first prints the ceilings from `preview` on stderr, so that the
   // output for scripts stays one line. Adds --dry-run, which prints only the preview.
-  void Creates(CLI::App& command, std::string_view path, std::string_view preview_path) const;
+  void Creates(CLI::App& command, AdminRoute route, AdminRoute preview) const;
   void Calls(CLI::App& command, std::function<int()> run) const;
   // These two first find out whether the address is a Coordinator's.
-  void SendsToVenue(CLI::App& command, RestMethod method, std::string_view path,
-                    AdminView view = AdminView::kAction) const;
+  void SendsToVenue(CLI::App& command, AdminRoute route, AdminView view = AdminView::kAction) const;
   void CallsVenue(CLI::App& command, std::function<int(const VenueContext&)> run) const;
 
  private:
@@ -100,6 +120,7 @@ void AddAccountSubcommands(const AdminBuilder& build);
 void AddCustodySubcommands(const AdminBuilder& build);
 void AddCustomerSubcommands(const AdminBuilder& build);
 void AddLedgerSubcommands(const AdminBuilder& build);
+void AddTransferSubcommands(const AdminBuilder& build);
 void AddImportCommand(const AdminBuilder& build);
 // Adds --maker-fee and --taker-fee.
 void AddFeeOptions(const AdminBuilder& build, CLI::App& command);

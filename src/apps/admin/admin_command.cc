@@ -1,4 +1,6 @@
 // lockstep admin: sends operator commands through the admin API. See docs/admin.md.
+#include "apps/admin/admin_command.h"
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdint>
@@ -8,6 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_text.h"
 #include "apps/admin/procedure_commands.h"
@@ -16,7 +21,8 @@
 #include "auth/audit/audit_file.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
-#include "client/rest/rest_request.h"
+#include "client/credentials.h"
+#include "net/address.h"
 
 namespace lockstep {
 namespace {
@@ -55,12 +61,13 @@ void AddAdminKeyCommands(const AdminBuilder& build) {
       ->delimiter(',');
   build.Calls(revoke, [arguments, nodes] {
     if (nodes->empty()) {
-      nodes->push_back(arguments->http);
+      *nodes = SplitAddresses(arguments->http);
     }
-    int worst = 0;
+    int worst = nodes->empty() ? FailCommand("admin", "--http is empty", kExitBadInput) : 0;
     for (const std::string& node : *nodes) {
-      const int code = SendAdminRequest(*arguments, node, RestMethod::kPost, "/node/v1/revocation",
-                                        AdminView::kAction);
+      const int code = PrintAdminResponse(
+          *arguments,
+          arguments->Connect(node).SendToNode(routes::kRevokeKey, arguments->ToRequest()));
       if (!arguments->json) {
         std::printf("%s: %s\n", node.c_str(), code == 0 ? "revoked" : "NOT REVOKED");
       }
@@ -76,11 +83,25 @@ void AddAuditCommands(const AdminBuilder& build) {
   CLI::App& show = *audit.add_subcommand("show", "Show the latest lines from a running exchange");
   build.Option(show, "--from", "from", "Number of the first line");
   build.Option(show, "--limit", "limit", "Maximum number of lines, up to 1000");
-  build.Sends(show, RestMethod::kGet, "/admin/v1/audit", AdminView::kAudit);
+  build.Sends(show, AdminEndpointId::kAudit, AdminView::kAudit);
   CLI::App& verify = *audit.add_subcommand("verify", "Verify a file's hash chain (read-only)");
   auto path = std::make_shared<std::string>();
   verify.add_option("file", *path, "DATA/audit.log")->required();
   build.Calls(verify, [path] { return VerifyAuditFile(*path); });
+}
+
+void AddAdminSubcommands(const AdminBuilder& build) {
+  AddMarketSubcommands(build);
+  AddClusterSubcommands(build);
+  AddAccountSubcommands(build);
+  AddTransferSubcommands(build);
+  AddCustomerSubcommands(build);
+  AddCustodySubcommands(build);
+  AddLedgerSubcommands(build);
+  AddImportCommand(build);
+  AddReconcileCommand(build);
+  AddAdminKeyCommands(build);
+  AddAuditCommands(build);
 }
 
 }  // namespace
@@ -90,22 +111,41 @@ void AddAdminCommand(CLI::App& root, int& exit_code) {
       *root.add_subcommand("admin", "Operate the exchange: markets, accounts, kill switches");
   admin.require_subcommand(1);
   auto arguments = std::make_shared<AdminArguments>();
-  admin.add_option("--http", arguments->http, "Exchange's HTTP address:port")
+  admin
+      .add_option("--http", arguments->http,
+                  "Exchange's HTTP address:port, or those of all nodes, separated by commas")
       ->capture_default_str();
   admin.add_option("--keys", arguments->keys,
                    "File with the operator's key (dev-keys.json); default: the environment");
+  admin
+      .add_option("--wait", arguments->client.wait_s,
+                  "Seconds for which a failed request is sent again; default: 45")
+      ->check(CLI::Range(0, 86'400));
   admin.add_flag("--json", arguments->json, "Print the raw JSON response");
-  const AdminBuilder build(admin, arguments, exit_code);
-  AddMarketSubcommands(build);
-  AddClusterSubcommands(build);
-  AddAccountSubcommands(build);
-  AddCustomerSubcommands(build);
-  AddCustodySubcommands(build);
-  AddLedgerSubcommands(build);
-  AddImportCommand(build);
-  AddReconcileCommand(build);
-  AddAdminKeyCommands(build);
-  AddAuditCommands(build);
+  arguments->client.on_retry = [](const std::string& line) { PrintError("admin", line); };
+  AddAdminSubcommands(AdminBuilder(admin, arguments, exit_code));
+}
+
+AdminStatus RunAdminCommand(const std::string& addresses, const Credentials& key, int wait_s,
+                            const std::vector<std::string>& words) {
+  AdminStatus failure;
+  const auto arguments = std::make_shared<AdminArguments>();
+  arguments->http = addresses;
+  arguments->key = key;
+  arguments->client.wait_s = wait_s;
+  arguments->json = true;  // no previews, and no progress
+  arguments->failure = &failure;
+  int exit_code = 0;
+  CLI::App admin;
+  admin.require_subcommand(1);
+  AddAdminSubcommands(AdminBuilder(admin, arguments, exit_code));
+  try {
+    admin.parse(std::vector(words.rbegin(), words.rend()));
+  } catch (const CLI::ParseError& error) {
+    return {StatusCode::kInvalidArgument, error.what()};
+  }
+  return exit_code == 0 || !failure.ok() ? failure
+                                         : AdminStatus(StatusCode::kUnavailable, "it has failed");
 }
 
 }  // namespace lockstep

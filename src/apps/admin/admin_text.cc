@@ -12,7 +12,6 @@
 
 #include "apps/admin/json_table.h"
 #include "apps/admin/preview_text.h"
-#include "auth/key_hold.h"
 #include "base/os/shell_command.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
@@ -286,18 +285,6 @@ std::string UnfinishedText(const std::string& json) {
     return "a cluster refused the action";
   }
   return has_positions ? "some positions are still open" : "";
-}
-
-std::string AdminErrorText(int status, const std::string& json) {
-  constexpr std::string_view kHoldAdvice =
-      " Start the Coordinator, the Auth service and all clusters. If one is permanently lost, run "
-      "`lockstep admin key end-hold` with the nodes' feed secret.";
-  rapidjson::Document error;
-  if (!ParseJson(json, error) || !error.IsObject()) {
-    return fmt::format("HTTP {}: {}", status, json);
-  }
-  return fmt::format("HTTP {}, code {}: {}{}", status, MemberText(error, "code"),
-                     MemberText(error, "msg"), json.contains(kOnHoldText) ? kHoldAdvice : "");
 }
 
 }  // namespace lockstep

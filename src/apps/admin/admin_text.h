@@ -30,7 +30,5 @@ enum class AdminView : std::uint8_t {
                                       bool as_json);
 // Says what an action's 200 response leaves undone; empty: nothing.
 [[nodiscard]] std::string UnfinishedText(const std::string& json);
-// Returns one line with the error code and message.
-[[nodiscard]] std::string AdminErrorText(int status, const std::string& json);
 
 }  // namespace lockstep

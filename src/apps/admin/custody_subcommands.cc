@@ -1,8 +1,8 @@
 // lockstep admin: custody terms, deposits and withdrawals. See docs/custody.md.
 #include <CLI/CLI.hpp>
 
+#include "admin/api/admin_endpoint.h"
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
@@ -48,21 +48,19 @@ void AddTermsCommands(const AdminBuilder& build, CLI::App& custody) {
                "true if a withdrawal on this network needs a memo");
   build.Option(terms, "--address-regex", "addressRegex", "Pattern of this network's addresses");
   build.Option(terms, "--memo-regex", "memoRegex", "Pattern of this network's memos");
-  build.SendsToVenue(terms, RestMethod::kPut, "/admin/v1/custody/terms");
+  build.SendsToVenue(terms, AdminEndpointId::kSetCustodyTerms);
   build.SendsToVenue(*custody.add_subcommand("list", "List the terms of all assets and networks"),
-                     RestMethod::kGet, "/admin/v1/custody/terms", AdminView::kTables);
+                     AdminEndpointId::kCustodyTerms, AdminView::kTables);
 }
 
-int PrintCustodyPages(const VenueContext& context, const char* path, AdminView view) {
+int PrintCustodyPages(const VenueContext& context, AdminEndpointId row, AdminView view) {
   RestParameters parameters = context.arguments.ToRequest();
   for (;;) {
-    const auto page = ReadAdminPage(context.client, context.venue.Path(path), parameters);
+    const auto page = context.client.Send(row, parameters);
     if (const int code = PrintAdminResponse(context.arguments, page, view); code != 0) {
       return code;
     }
-    rapidjson::Document document;
-    const auto* const next =
-        ParseJson(page->body, document) ? FindJsonMember(document, "next") : nullptr;
+    const auto* const next = FindJsonMember(page->json, "next");
     if (next == nullptr) {
       return 0;
     }
@@ -76,12 +74,12 @@ void AddAddressCommands(const AdminBuilder& build, CLI::App& custody) {
       "add-address", "Add a deposit address to a network's pool, or give it to an account");
   AddAddressArguments(build, add);
   build.Option(add, "--account", "accountId", "Make it this account's address from now on");
-  build.SendsToVenue(add, RestMethod::kPost, "/admin/v1/custody/deposit-address");
+  build.SendsToVenue(add, AdminEndpointId::kAddDepositAddress);
 
   CLI::App& retire = *custody.add_subcommand(
       "retire-address", "Stop showing a deposit address; its deposits still reach its account");
   AddAddressArguments(build, retire);
-  build.SendsToVenue(retire, RestMethod::kDelete, "/admin/v1/custody/deposit-address");
+  build.SendsToVenue(retire, AdminEndpointId::kRetireDepositAddress);
 }
 
 void AddDepositArguments(const AdminBuilder& build, CLI::App& command) {
@@ -100,28 +98,28 @@ void AddDepositCommands(const AdminBuilder& build, CLI::App& custody) {
   CLI::App& deposit = *custody.add_subcommand("deposit", "Credit a deposit, once for each id");
   AddDepositArguments(build, deposit);
   build.Option(deposit, "--arrival", "arrivalSeconds", "When the funds arrived, in Unix seconds");
-  build.SendsToVenue(deposit, RestMethod::kPost, "/admin/v1/custody/deposit");
+  build.SendsToVenue(deposit, AdminEndpointId::kCreditDeposit);
 
   CLI::App& reverse =
       *custody.add_subcommand("reverse", "Take back a deposit that its network has lost");
   AddDepositArguments(build, reverse);
-  build.SendsToVenue(reverse, RestMethod::kPost, "/admin/v1/custody/deposit/reverse");
+  build.SendsToVenue(reverse, AdminEndpointId::kReverseDeposit);
 
   CLI::App& approve = *custody.add_subcommand("approve", "Credit a held deposit");
   build.Argument(approve, "id", "externalId", kDepositIdHelp);
-  build.SendsToVenue(approve, RestMethod::kPost, "/admin/v1/custody/deposit/approve");
+  build.SendsToVenue(approve, AdminEndpointId::kApproveDeposit);
 
   build.CallsVenue(*custody.add_subcommand("deposits", "List held deposits, dust and shortfalls"),
                    [](const VenueContext& context) {
-                     return PrintCustodyPages(context, "/admin/v1/custody/deposits",
+                     return PrintCustodyPages(context, AdminEndpointId::kUncreditedFunds,
                                               AdminView::kTables);
                    });
 }
 
-void AddAllowlistCommand(const AdminBuilder& build, CLI::App& command, RestMethod method) {
+void AddAllowlistCommand(const AdminBuilder& build, CLI::App& command, AdminEndpointId row) {
   build.Argument(command, "account", "accountId", "Account id");
   AddAddressArguments(build, command);
-  build.SendsToVenue(command, method, "/admin/v1/custody/withdrawal-address");
+  build.SendsToVenue(command, row);
 }
 
 void AddWithdrawalCommands(const AdminBuilder& build) {
@@ -129,15 +127,26 @@ void AddWithdrawalCommands(const AdminBuilder& build) {
   CLI::App& list = *withdrawal.add_subcommand("list", "List the open withdrawals");
   build.Option(list, "--state", "state", "HELD, APPROVED or CLAIMED");
   build.CallsVenue(list, [](const VenueContext& context) {
-    return PrintCustodyPages(context, "/admin/v1/custody/withdrawals", AdminView::kWithdrawals);
+    return PrintCustodyPages(context, AdminEndpointId::kWithdrawals, AdminView::kWithdrawals);
   });
   CLI::App& approve = *withdrawal.add_subcommand("approve", "Approve a held withdrawal");
   build.Argument(approve, "id", "id", "Withdrawal id");
-  build.SendsToVenue(approve, RestMethod::kPost, "/admin/v1/custody/withdrawal/approve");
+  build.SendsToVenue(approve, AdminEndpointId::kApproveWithdrawal);
   CLI::App& reject =
       *withdrawal.add_subcommand("reject", "Reject a withdrawal and return its funds");
   build.Argument(reject, "id", "id", "Withdrawal id");
-  build.SendsToVenue(reject, RestMethod::kPost, "/admin/v1/custody/withdrawal/reject");
+  build.SendsToVenue(reject, AdminEndpointId::kRejectWithdrawal);
+  CLI::App& confirm =
+      *withdrawal.add_subcommand("confirm", "Record that a claimed withdrawal has been paid");
+  CLI::App& release = *withdrawal.add_subcommand(
+      "release", "Return the funds of a claimed withdrawal that will never be paid");
+  for (CLI::App* command : {&confirm, &release}) {
+    build.Argument(*command, "id", "id", "Withdrawal id");
+    build.Option(*command, "--claimant", "claimant", "As `withdrawal list` shows it", true);
+  }
+  build.Option(confirm, "--tx", "txId", "The payment's transaction id on its network", true);
+  build.SendsToVenue(confirm, AdminEndpointId::kConfirmWithdrawal);
+  build.SendsToVenue(release, AdminEndpointId::kReleaseWithdrawal);
 }
 
 }  // namespace
@@ -149,10 +158,10 @@ void AddCustodySubcommands(const AdminBuilder& build) {
   AddDepositCommands(build, custody);
   AddAllowlistCommand(build,
                       *custody.add_subcommand("allow", "Add a withdrawal address to an account"),
-                      RestMethod::kPost);
+                      AdminEndpointId::kAllowAddress);
   AddAllowlistCommand(
       build, *custody.add_subcommand("disallow", "Remove a withdrawal address from an account"),
-      RestMethod::kDelete);
+      AdminEndpointId::kDisallowAddress);
   AddWithdrawalCommands(build);
 }
 

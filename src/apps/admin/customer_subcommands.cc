@@ -6,28 +6,26 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "admin/api/operator_client.h"
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "base/strings.h"
-#include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
-constexpr unsigned kNoSuchPathStatus = 404;
-constexpr std::int64_t kNoSuchAccountCode = -9001;
-constexpr std::int64_t kNoSuchUserCode = -9109;
+// Outlasts an election in the cluster that stores the users.
+constexpr int kLookupWaitS = 5;
 
 struct CustomerChoice {
   std::string customer;  // a name, or the number of any of the customer's accounts
@@ -41,23 +39,22 @@ struct FoundCustomer {
   bool lookup_failed = false;
 };
 
-bool HasErrorCode(const Result<RestResponse>& response, std::int64_t code) {
-  rapidjson::Document document;
-  return response && ParseJson(response->body, document) &&
-         JsonReader(document).Number("code") == code;
+bool LacksAuthService(const AdminStatus& status) {
+  return status.http_status() == kHttpNotFound && status.api_code() != admin_code::kUnknownUser;
 }
 
 // Given a number, succeeds even without the Auth service: a freeze must not wait for it.
-Result<FoundCustomer> LookUpCustomer(const AdminArguments& arguments,
-                                     const CustomerChoice& choice) {
+Result<FoundCustomer> LookUpCustomer(AdminArguments arguments, const CustomerChoice& choice) {
   std::uint64_t number = 0;
   const bool is_number = !choice.is_name && ParseExact(choice.customer, number);
-  OperatorClient auth(choice.auth.empty() ? arguments.http : choice.auth,
-                      FindOperatorKey(arguments.keys));
-  const auto response =
-      auth.Send(RestMethod::kGet, "/auth/v1/customer",
-                RestParameters().Add(is_number ? "accountId" : "name", choice.customer));
-  const auto found = RequireOk(response);
+  if (is_number) {
+    arguments.client.wait_s =
+        std::min(arguments.client.wait_s.value_or(kLookupWaitS), kLookupWaitS);
+  }
+  const auto found =
+      RequireOk(arguments.Connect(choice.auth)
+                    .Send(routes::kCustomer,
+                          RestParameters().Add(is_number ? "accountId" : "name", choice.customer)));
   if (found) {
     return ReadJson<FoundCustomer>(
         found->body, "the Auth service's response",
@@ -69,16 +66,14 @@ Result<FoundCustomer> LookUpCustomer(const AdminArguments& arguments,
           return Status::Ok();
         });
   }
-  const bool is_unknown = HasErrorCode(response, kNoSuchUserCode);
-  const bool has_no_service =
-      choice.auth.empty() && response && response->status == kNoSuchPathStatus && !is_unknown;
+  const bool has_no_service = choice.auth.empty() && LacksAuthService(found.error());
   const std::string reason = has_no_service
                                  ? arguments.http + " has no Auth service; name one with --auth"
                                  : "the Auth service: " + found.error().message();
   if (!is_number || found.error().code() == StatusCode::kInvalidArgument) {
     return Error(found.error().code(), reason);
   }
-  if (is_unknown) {
+  if (found.error().api_code() == admin_code::kUnknownUser) {
     return FoundCustomer{.accounts = {number}};  // no user owns this account
   }
   PrintError("admin", "this covers only account " + choice.customer +
@@ -100,12 +95,11 @@ int PrintCustomer(const VenueContext& context, const FoundCustomer& customer) {
       if (!cluster.empty()) {
         parameters.Add("cluster", cluster);
       }
-      const auto response = context.client.Send(
-          RestMethod::kGet, context.venue.Path("/admin/v1/account/overview"), parameters);
-      if (HasErrorCode(response, kNoSuchAccountCode)) {
+      const auto overview =
+          RequireOk(context.client.Send(AdminEndpointId::kAccountOverview, parameters));
+      if (!overview && overview.error().api_code() == admin_code::kUnknownAccount) {
         continue;
       }
-      const auto overview = RequireOk(response);
       if (!overview) {
         PrintError("admin", (cluster.empty() ? "" : "cluster " + cluster + " is missing: ") +
                                 overview.error().message());
@@ -123,15 +117,14 @@ int PrintCustomer(const VenueContext& context, const FoundCustomer& customer) {
 using CustomerCommand = std::function<int(const VenueContext&, const FoundCustomer&)>;
 
 // Sends the action for each account, even after one has failed.
-CustomerCommand ForEachAccount(RestMethod method, std::string_view path) {
-  return [method, path](const VenueContext& context, const FoundCustomer& customer) {
+CustomerCommand ForEachAccount(AdminEndpointId row) {
+  return [row](const VenueContext& context, const FoundCustomer& customer) {
     int worst = 0;
     for (const std::uint64_t account : customer.accounts) {
       const auto response =
-          context.client.Send(method, context.venue.Path(path),
-                              context.arguments.ToRequest().Add("accountId", account));
-      worst = std::max(worst, PrintAdminResponse(context.arguments, response, AdminView::kAction));
-      if (!RequireOk(response)) {
+          context.client.Send(row, context.arguments.ToRequest().Add("accountId", account));
+      worst = std::max(worst, PrintAdminResponse(context.arguments, response));
+      if (!response || !response->ok()) {
         PrintError("admin", "the action failed for account " + std::to_string(account));
       }
     }
@@ -147,30 +140,28 @@ std::shared_ptr<CustomerChoice> AddCustomerChoice(CLI::App& command) {
       ->required();
   command.add_flag("--name", choice->is_name,
                    "The argument is a name, although it has only digits");
-  command.add_option("--auth", choice->auth, "The Auth service's address:port; default: as --http");
+  command.add_option("--auth", choice->auth, "The Auth service's addresses; default: as --http");
   return choice;
 }
 
-// `route` is the last part of the path under /auth/v1/customer.
+// Without --auth, falls back on a Coordinator, which relays these routes.
 CLI::App& AddAuthServiceCommand(const AdminBuilder& build, CLI::App& group, const char* name,
-                                const char* help, const std::string& route) {
+                                const char* help, AdminRoute route) {
   CLI::App& command = *group.add_subcommand(name, help);
   build.Calls(command, [given = build.arguments(), choice = AddCustomerChoice(command), route] {
     const bool is_number = !choice->is_name && ParseExact<std::uint64_t>(choice->customer);
-    OperatorClient client(choice->auth.empty() ? given->http : choice->auth,
-                          FindOperatorKey(given->keys));
+    AdminClient client = given->Connect(choice->auth);
     RestParameters parameters = given->ToRequest();
     parameters.Add(is_number ? "accountId" : "name", choice->customer);
-    auto response = client.Send(RestMethod::kPost, "/auth/v1/customer/" + route, parameters);
-    if (response && response->status == kNoSuchPathStatus && choice->auth.empty() &&
-        !HasErrorCode(response, kNoSuchUserCode)) {
-      response = client.Send(RestMethod::kPost, "/coordinator/v1/customer/" + route, parameters);
-      if (response && response->status == kNoSuchPathStatus &&
-          !HasErrorCode(response, kNoSuchUserCode)) {
+    auto response = client.Send(route, parameters);
+    if (choice->auth.empty() && LacksAuthService(StatusOfResponse(response))) {
+      client.UseCoordinatorPaths();
+      response = client.Send(route, parameters);
+      if (LacksAuthService(StatusOfResponse(response))) {
         return FailCommand("admin", given->http + " has no Auth service; name one with --auth");
       }
     }
-    return PrintAdminResponse(*given, response, AdminView::kAction);
+    return PrintAdminResponse(*given, response);
   });
   return command;
 }
@@ -199,7 +190,7 @@ void AddCustomerSubcommands(const AdminBuilder& build) {
   CLI::App& group = build.Group("customer", "Manage all accounts of a customer, on all clusters");
   AddCustomerCommand(build, group, "show", "Show keys, wallets, open orders and positions",
                      PrintCustomer);
-  const CustomerCommand set_status = ForEachAccount(RestMethod::kPut, "/admin/v1/account/status");
+  const CustomerCommand set_status = ForEachAccount(AdminEndpointId::kAccountStatus);
   build.Fixed(
       AddCustomerCommand(build, group, "freeze",
                          "Cancel open orders, and reject new orders and withdrawals", set_status),
@@ -207,21 +198,22 @@ void AddCustomerSubcommands(const AdminBuilder& build) {
   build.Fixed(AddCustomerCommand(build, group, "unfreeze", "Lift a freeze", set_status), "status",
               "ACTIVE");
   AddCustomerCommand(build, group, "cancel-orders", "Cancel all open orders",
-                     ForEachAccount(RestMethod::kDelete, "/admin/v1/account/orders"));
+                     ForEachAccount(AdminEndpointId::kCancelOrders));
   AddCustomerCommand(build, group, "close-positions", "Close all futures positions at the market",
-                     ForEachAccount(RestMethod::kDelete, "/admin/v1/account/positions"));
+                     ForEachAccount(AdminEndpointId::kClosePositions));
   build.Fixed(AddAuthServiceCommand(build, group, "reset-password",
                                     "End the password and all sessions, and print a one-time code",
-                                    "reset"),
+                                    routes::kResetCustomer),
               "what", "PASSWORD");
   build.Fixed(AddAuthServiceCommand(build, group, "reset-authenticator",
-                                    "Remove the authenticator, and end all sessions", "reset"),
+                                    "Remove the authenticator, and end all sessions",
+                                    routes::kResetCustomer),
               "what", "AUTHENTICATOR");
   AddAuthServiceCommand(build, group, "lift-hold", "End the hold after another operator's reset",
-                        "lift-hold");
+                        routes::kLiftHold);
   CLI::App& grant = AddAuthServiceCommand(
       build, group, "grant", "Give a user's key the permissions of a program; takes two operators",
-      "grant");
+      routes::kGrantToKey);
   build.Option(grant, "--key", "key", "The apiKey", true);
   build.Option(grant, "--permissions", "permissions", "RELAY, CUSTODY or FEED, separated by commas",
                true);

@@ -3,26 +3,19 @@
 
 #include <CLI/CLI.hpp>
 #include <chrono>
-#include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <thread>
-#include <vector>
 
-#include "admin/api/operator_client.h"
+#include "admin/api/admin_client.h"
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_reads.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_keys.h"
 #include "apps/import/import_job.h"
 #include "base/clock.h"
 #include "base/exit_codes.h"
-#include "base/strings.h"
 #include "base/time_units.h"
-#include "net/http_request.h"
 #include "services/feeder/utc_time.h"
 
 namespace lockstep {
@@ -33,57 +26,6 @@ struct ImportArguments {
   std::string auth;  // empty: the addresses in --http
   std::string decimal_sign;
   std::string cutoff;
-};
-
-// Takes turns among a service's addresses until one gives a definite response. Every request of an
-// import is safe to sign again.
-class PatientClient {
- public:
-  PatientClient(const std::string& addresses, const std::string& keys) {
-    for (const std::string_view address : SplitAt(addresses, ',')) {
-      clients_.push_back(
-          std::make_unique<OperatorClient>(std::string(Trimmed(address)), FindOperatorKey(keys)));
-    }
-  }
-
-  Result<AdminVenue> FindVenue() {
-    auto venue = FindAdminVenue(*clients_[current_]);
-    while (!venue && current_ + 1 < clients_.size()) {
-      venue = FindAdminVenue(*clients_[++current_]);
-    }
-    return venue;
-  }
-
-  Result<RestResponse> Send(RestMethod method, std::string_view path,
-                            const RestParameters& parameters) {
-    constexpr std::chrono::seconds kPatience{60};
-    const auto end = std::chrono::steady_clock::now() + kPatience;
-    for (std::size_t failures = 0;;) {
-      auto response = clients_[current_]->Send(method, path, parameters);
-      has_responded_ = has_responded_ || response.has_value();
-      if (WaitIfRateLimited(response)) {
-        continue;
-      }
-      const bool is_final =
-          response ? response->IsDefinite() && response->status != kHttpTemporaryRedirect
-                   : response.error().code() == StatusCode::kInvalidArgument;
-      // Waiting does not mend a mistyped address.
-      if (is_final || std::chrono::steady_clock::now() >= end ||
-          (++failures >= clients_.size() && !has_responded_)) {
-        return response;
-      }
-      if (failures == 1) {
-        PrintError("import", "trying again after: " + RequireOk(response).error().message());
-      }
-      current_ = (current_ + 1) % clients_.size();
-      std::this_thread::sleep_for(std::chrono::milliseconds(200));
-    }
-  }
-
- private:
-  std::vector<std::unique_ptr<OperatorClient>> clients_;
-  std::size_t current_ = 0;
-  bool has_responded_ = false;
 };
 
 ImportOutput ImportOutputOnConsole() {
@@ -120,17 +62,13 @@ int RunImportCommand(const AdminArguments& arguments, ImportArguments given) {
     }
     given.options.cutoff_s = static_cast<std::uint32_t>(cutoff_ns / kNsPerSecond);
   }
-  PatientClient exchange(arguments.http, arguments.keys);
-  PatientClient auth(given.auth.empty() ? arguments.http : given.auth, arguments.keys);
-  const auto found = exchange.FindVenue();
+  AdminClient exchange = arguments.Connect();
+  AdminClient auth = arguments.Connect(given.auth);
+  const auto found = FindAdminVenue(exchange);
   if (!found) {
     return FailCommand("import", found.error());
   }
-  ImportVenue venue{
-      .send = [&](RestMethod method, std::string_view path, const RestParameters& parameters) {
-        return path.starts_with("/auth/") ? auth.Send(method, path, parameters)
-                                          : exchange.Send(method, found->Path(path), parameters);
-      }};
+  ImportVenue venue{.exchange = exchange, .auth = auth};
   if (found->is_coordinator) {
     venue.map = found->map;
   }
@@ -179,6 +117,7 @@ void AddImportCommand(const AdminBuilder& build) {
       ->needs(codes);
   command.add_option("--auth", given->auth,
                      "The Auth service's addresses, separated by commas; default: as --http");
+  build.SecondKeysOption(command);
   build.Calls(command, [arguments = build.arguments(), given] {
     return RunImportCommand(*arguments, *given);
   });

@@ -6,13 +6,14 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <thread>
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "apps/common/command_error.h"
 #include "base/exit_codes.h"
@@ -55,7 +56,7 @@ void ReadsClusters(const AdminBuilder& build, CLI::App& command, const ReadClust
 }
 
 // Writes each page as it arrives. Of the clusters' CSV headers, it writes only the first.
-Status ExportPages(const VenueContext& context, std::string_view path, RestParameters parameters,
+Status ExportPages(const VenueContext& context, AdminEndpointId row, RestParameters parameters,
                    bool& has_header) {
   const bool is_csv = !context.arguments.json;
   parameters.Add("format", is_csv ? "csv" : "json");
@@ -66,8 +67,7 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
       std::this_thread::sleep_for(kPauseBetweenPages);
       of_page.Add("after", cursor);
     }
-    LOCKSTEP_ASSIGN_OR_RETURN(auto page,
-                              ReadAdminPage(context.client, context.venue.Path(path), of_page));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto page, RequireOk(context.client.Send(row, of_page)));
     std::string& text = page.body;
     if (!is_csv) {
       text.push_back('\n');
@@ -83,7 +83,7 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
   return Status::Ok();
 }
 
-void AddExport(const AdminBuilder& build, CLI::App& command, std::string_view path) {
+void AddExport(const AdminBuilder& build, CLI::App& command, AdminEndpointId row) {
   build.Option(command, "--from", "startTime",
                "Start, inclusive: 2026-05-01 or 2026-05-01T12:00 in UTC, or ms since 1970");
   build.Option(command, "--to", "endTime", "End, exclusive");
@@ -92,19 +92,37 @@ void AddExport(const AdminBuilder& build, CLI::App& command, std::string_view pa
   }
   ReadsClusters(
       build, command,
-      [path, has_header = false](const VenueContext& context, const std::string& /*cluster*/,
-                                 const RestParameters& parameters) mutable {
-        return ExportPages(context, path, parameters, has_header);
+      [row, has_header = false](const VenueContext& context, const std::string& /*cluster*/,
+                                const RestParameters& parameters) mutable {
+        return ExportPages(context, row, parameters, has_header);
       });
 }
 
 Status PrintHouseFunds(const VenueContext& context, const std::string& cluster,
                        const RestParameters& parameters) {
   LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto funds,
-      ReadAdminPage(context.client, context.venue.Path("/admin/v1/funds"), parameters));
+      const auto funds, RequireOk(context.client.Send(AdminEndpointId::kHouseFunds, parameters)));
   std::fputs(ClusterText(cluster, funds.body, context.arguments.json).c_str(), stdout);
   return Status::Ok();
+}
+
+void AddFundPayment(const AdminBuilder& build, CLI::App& funds) {
+  CLI::App& pay = *funds.add_subcommand(
+      "pay", "Pay into a contract's insurance fund from the key's own futures wallet");
+  build.Argument(pay, "symbol", "symbol", "Contract, e.g. BTCUSDT.P");
+  // The futures API names a contract without the suffix.
+  pay.get_option("symbol")->transform([](const std::string& name) {
+    return name.ends_with(".P") ? name.substr(0, name.size() - 2) : name;
+  });
+  build.Argument(pay, "amount", "amount", "Amount of the margin asset, e.g. 100000");
+  build.Calls(pay, [given = build.arguments()] {
+    const auto response = given->Connect().Send(routes::kFundPayment, given->ToRequest());
+    if (given->json || !response || !response->ok()) {
+      return PrintAdminResponse(*given, response);
+    }
+    std::puts("The insurance fund has received the payment.");
+    return 0;
+  });
 }
 
 }  // namespace
@@ -119,15 +137,16 @@ void AddLedgerSubcommands(const AdminBuilder& build) {
   build.Option(collect, "--symbol", "symbol", "For INSURANCE: the contract, e.g. BTCUSDT.P");
   build.Option(collect, "--account", "accountId", "The account that receives the funds", true);
   build.ClusterOption(collect);
-  build.SendsToVenue(collect, RestMethod::kPost, "/admin/v1/funds/collection");
+  build.SendsToVenue(collect, AdminEndpointId::kCollectFunds);
+  AddFundPayment(build, funds);
 
   CLI::App& ledger = build.Command("ledger", "Write every change of a balance as CSV");
   build.Option(ledger, "--account", "accountId", "Only this account's statement");
-  AddExport(build, ledger, "/admin/v1/ledger");
+  AddExport(build, ledger, AdminEndpointId::kLedger);
   AddExport(build,
             build.Command("trial-balance",
                           "Write each book's debits and credits as CSV, for whole minutes"),
-            "/admin/v1/trial-balance");
+            AdminEndpointId::kTrialBalance);
 }
 
 }  // namespace lockstep

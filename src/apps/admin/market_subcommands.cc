@@ -2,11 +2,10 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 #include <string>
-#include <string_view>
 
+#include "admin/api/admin_endpoint.h"
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_text.h"
-#include "client/rest/rest_request.h"
 
 namespace lockstep {
 namespace {
@@ -55,20 +54,19 @@ void AddAssetCommands(const AdminBuilder& build) {
   build.Option(create, "--id", "assetId",
                "Asset id, which a Coordinator requires; default: the next free id");
   AdminBuilder::AllClustersFlag(create);
-  build.Creates(create, "/admin/v1/asset", "/admin/v1/preview/asset");
+  build.Creates(create, AdminEndpointId::kCreateAsset, AdminEndpointId::kPreviewAsset);
   CLI::App& rename = *asset.add_subcommand(
       "rename", "Give an asset a new name; requests may still use the old one");
   build.Argument(rename, "name", "asset", "Asset, e.g. MATIC");
   build.Argument(rename, "new-name", "newName", "Its new name, e.g. POL");
   AdminBuilder::AllClustersFlag(rename);
-  build.Sends(rename, RestMethod::kPut, "/admin/v1/asset/name");
+  build.Sends(rename, AdminEndpointId::kRenameAsset);
   CLI::App& list = *asset.add_subcommand("list", "List all assets");
   build.ClusterOption(list);
-  build.Sends(list, RestMethod::kGet, "/admin/v1/assets", AdminView::kAssets);
+  build.Sends(list, AdminEndpointId::kAssets, AdminView::kAssets);
 }
 
 void AddDelistingCommands(const AdminBuilder& build, CLI::App& symbol) {
-  static constexpr std::string_view kPath = "/admin/v1/symbol/delisting";
   CLI::App& delist = *symbol.add_subcommand(
       "delist", "Close a spot market and cancel all its orders, now or at an announced time");
   build.Argument(delist, "name", "symbol", "Symbol, e.g. BTCUSDT");
@@ -77,17 +75,16 @@ void AddDelistingCommands(const AdminBuilder& build, CLI::App& symbol) {
       .add_option("--at", *time,
                   "When: 2026-05-01 or 2026-05-01T12:00 in UTC, or ms since 1970; default: now")
       ->transform(ToTimeParameter);
-  build.Calls(delist, [arguments = build.arguments(), time] {
+  delist.parse_complete_callback([arguments = build.arguments(), time] {
     arguments->parameters.emplace_back("delistTime", *time);
-    return SendAdminRequest(*arguments, arguments->http, RestMethod::kPut, kPath,
-                            AdminView::kAction);
   });
+  build.Sends(delist, AdminEndpointId::kSymbolDelisting);
 
   CLI::App& relist = *symbol.add_subcommand(
       "relist", "Revoke a spot market's delisting; a closed market then needs `resume`");
   build.Argument(relist, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Fixed(relist, "delistTime", "NEVER");
-  build.Sends(relist, RestMethod::kPut, kPath);
+  build.Sends(relist, AdminEndpointId::kSymbolDelisting);
 }
 
 void AddSymbolCommands(const AdminBuilder& build) {
@@ -108,31 +105,31 @@ void AddSymbolCommands(const AdminBuilder& build) {
   AddFilters(build, create);
   AddFeeOptions(build, create);
   build.ClusterOption(create);
-  build.Creates(create, "/admin/v1/symbol", "/admin/v1/preview/symbol");
+  build.Creates(create, AdminEndpointId::kCreateSymbol, AdminEndpointId::kPreviewSymbol);
 
   AddPlacementSubcommands(build, symbol);
 
   CLI::App& status = *symbol.add_subcommand("status", "Set a market's status");
   build.Argument(status, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Argument(status, "status", "status", "TRADING, POST_ONLY, CANCEL_ONLY, HALT or CLOSED");
-  build.Sends(status, RestMethod::kPut, "/admin/v1/symbol/status");
+  build.Sends(status, AdminEndpointId::kSymbolStatus);
 
   AddDelistingCommands(build, symbol);
 
   CLI::App& filters = *symbol.add_subcommand("filters", "Change filters; 0 disables a filter");
   build.Argument(filters, "name", "symbol", "Symbol, e.g. BTCUSDT");
   AddFilters(build, filters);
-  build.Sends(filters, RestMethod::kPut, "/admin/v1/symbol/filters", AdminView::kRules);
+  build.Sends(filters, AdminEndpointId::kSymbolFilters, AdminView::kRules);
 
   CLI::App& fees = *symbol.add_subcommand("fees", "Change fees");
   build.Argument(fees, "name", "symbol", "Symbol, e.g. BTCUSDT");
   AddFeeOptions(build, fees);
-  build.Sends(fees, RestMethod::kPut, "/admin/v1/symbol/fees", AdminView::kRules);
+  build.Sends(fees, AdminEndpointId::kSymbolFees, AdminView::kRules);
 
   CLI::App& list = *symbol.add_subcommand("list", "List all markets, or show one");
   build.Option(list, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.ClusterOption(list);
-  build.Sends(list, RestMethod::kGet, "/admin/v1/symbols", AdminView::kSymbols);
+  build.Sends(list, AdminEndpointId::kSymbols, AdminView::kSymbols);
 }
 
 void AddContractCommands(const AdminBuilder& build) {
@@ -155,11 +152,11 @@ void AddContractCommands(const AdminBuilder& build) {
   build.Option(set, "--funding-cap", "fundingCap", "Maximum funding rate; default: 0.003");
   build.Option(set, "--liquidation-fee", "liquidationFee",
                "Liquidation fee rate; default: 1/4 of the first tier's rate, at most 0.005");
-  build.Sends(set, RestMethod::kPut, "/admin/v1/contract");
+  build.Sends(set, AdminEndpointId::kContract);
   CLI::App& delist = *contract.add_subcommand(
       "delist", "Close a contract permanently, after 30 minutes of reduce-only trading");
   build.Argument(delist, "symbol", "symbol", "Contract, e.g. BTCUSDT.P");
-  build.Sends(delist, RestMethod::kDelete, "/admin/v1/contract");
+  build.Sends(delist, AdminEndpointId::kDelistContract);
 }
 
 // The halt, cancel-only, resume and auction commands, for one market or for all.
@@ -187,7 +184,7 @@ void AddKillSwitch(const AdminBuilder& build, const KillSwitch& kill_switch) {
       kill_switch.from == nullptr ? "Every market that is not CLOSED" : "Every market in HALT");
   which.require_option(1);
   AdminBuilder::AllClustersFlag(command);
-  build.Sends(command, RestMethod::kPut, "/admin/v1/symbol/status");
+  build.Sends(command, AdminEndpointId::kSymbolStatus);
 }
 
 }  // namespace

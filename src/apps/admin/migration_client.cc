@@ -2,14 +2,15 @@
 
 #include <cstdint>
 #include <cstdio>
-#include <string_view>
 #include <utility>
 
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/common/command_error.h"
 #include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
-#include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "client/routing/partition_map.h"
 #include "net/http_request.h"
@@ -18,7 +19,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kTimeoutMs = 10'000;
 constexpr std::uint32_t kMapWaitMs = 2'000;
 
 std::string ProgressText(const ListedMigration& migration) {
@@ -40,57 +40,51 @@ std::string ProgressText(const ListedMigration& migration) {
 }
 
 // Long-polls for the next map after `epoch`. Returns an empty map if the poll times out.
-Result<PartitionMap> FetchMap(RestClient& client, std::uint64_t epoch) {
+Result<PartitionMap> FetchMap(AdminClient& client, std::uint64_t epoch) {
   RestParameters parameters;
   parameters.Add("epoch", epoch).Add("waitMs", std::uint64_t{epoch == 0 ? 0 : kMapWaitMs});
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto response,
-      client.Send(MakePublicRequest("/coordinator/v1/map", parameters), kTimeoutMs));
-  return response.status == kHttpNotModified ? PartitionMap() : ParsePartitionMap(response.body);
+  const auto response = RequireOk(client.ReadPublic(routes::kMap, parameters));
+  if (response) {
+    return ParsePartitionMap(response->body);
+  }
+  return response.error().http_status() == kHttpNotModified ? Result<PartitionMap>()
+                                                            : std::unexpected(response.error());
 }
 
 // Returns what blocks the migration. Empty if nothing does, or if the Coordinator is too old to
 // say.
-std::string FetchBlocker(RestClient& client, const std::string& symbol) {
-  const auto response = client.Send(MakePublicRequest("/coordinator/v1/moves", {}), kTimeoutMs);
-  if (!response) {
-    return {};
+std::string FetchBlocker(AdminClient& client, const std::string& symbol) {
+  std::string reason;
+  if (const auto response = client.ReadPublic(routes::kMigrations)) {
+    JsonReader(response->json).TakeEach("moves", [&](JsonReader migration) {
+      if (migration.Text("symbol") == symbol) {
+        migration.Take("waitsFor", reason);
+      }
+    });
   }
-  return ReadJson<std::string>(response->body, "the list of migrations",
-                               [&](JsonReader& reader, std::string& reason) {
-                                 reader.TakeEach("moves", [&](const JsonReader& migration) {
-                                   std::string name;
-                                   migration.Take("symbol", name);
-                                   if (name == symbol) {
-                                     migration.Take("waitsFor", reason);
-                                   }
-                                 });
-                                 return Status::Ok();
-                               })
-      .value_or("");
+  return reason;
 }
 
-}  // namespace
-
-int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
-                  const std::string& to) {
-  if (const int exit_code = context.begin(symbol, to); exit_code != 0) {
+int MigrateWith(AdminClient& client, const AdminArguments& arguments, const std::string& symbol,
+                const std::string& to) {
+  const auto begun =
+      client.Send(routes::kBeginMigration, RestParameters().Add("symbol", symbol).Add("to", to));
+  if (const int exit_code = PrintAdminResponse(arguments, begun); exit_code != 0) {
     return exit_code;
   }
   const std::int64_t started_ns = SystemClock().MonotonicNs();
   std::string last_printed;
-  std::uint64_t epoch = 0;
-  RestClient client(context.coordinator);
-  for (;;) {
+  for (std::uint64_t epoch = 0;;) {
     const auto map = FetchMap(client, epoch);
     if (!map) {
-      return FailCommand("admin", context.coordinator + ": " + map.error().message() +
-                                      ". The migration continues in the background.");
+      return arguments.Fail(
+          {StatusCode::kUnavailable,
+           map.error().message() + " The migration continues in the background."});
     }
     const ListedMigration* const migration = map->FindMigration(symbol);
     std::string progress =
         migration == nullptr ? FetchBlocker(client, symbol) : ProgressText(*migration);
-    if (!context.is_quiet && !progress.empty() && progress != last_printed) {
+    if (!arguments.json && !progress.empty() && progress != last_printed) {
       std::printf("%6.0f ms  %s%s\n",
                   static_cast<double>(SystemClock().MonotonicNs() - started_ns) / 1e6,
                   migration == nullptr ? "waiting: " : "", progress.c_str());
@@ -102,17 +96,28 @@ int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
     }
     epoch = map->epoch;
     if (migration->phase == MigrationPhase::kSettled) {
+      if (migration->is_aborted && arguments.failure != nullptr) {
+        *arguments.failure = {StatusCode::kUnavailable, ProgressText(*migration)};
+      }
       return migration->is_aborted ? kExitFailed : 0;
     }
   }
 }
 
-int DrainCluster(const MigrationContext& context, const std::string& cluster,
+}  // namespace
+
+int MigrateSymbol(const AdminArguments& arguments, const std::string& symbol,
+                  const std::string& to) {
+  AdminClient client = arguments.Connect();
+  return MigrateWith(client, arguments, symbol, to);
+}
+
+int DrainCluster(const AdminArguments& arguments, const std::string& cluster,
                  const std::string& to) {
-  RestClient client(context.coordinator);
+  AdminClient client = arguments.Connect();
   const auto map = FetchMap(client, 0);
   if (!map) {
-    return FailCommand("admin", context.coordinator + ": " + map.error().message());
+    return arguments.Fail(map.error());
   }
   if (map->FindCluster(cluster) == nullptr) {
     return FailCommand("admin", "there is no cluster " + cluster);
@@ -122,12 +127,12 @@ int DrainCluster(const MigrationContext& context, const std::string& cluster,
     if (symbol.cluster != cluster) {
       continue;
     }
-    if (const int result = MigrateSymbol(context, symbol.symbol, to); result != 0) {
+    if (const int result = MigrateWith(client, arguments, symbol.symbol, to); result != 0) {
       return result;
     }
     ++migrated;
   }
-  if (!context.is_quiet) {
+  if (!arguments.json) {
     std::printf("cluster %s owns no market now; %d migrated\n", cluster.c_str(), migrated);
   }
   return 0;

@@ -8,19 +8,18 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
 #include "admin/api/cluster_facts.h"
-#include "admin/api/operator_client.h"
-#include "apps/admin/admin_reads.h"
-#include "apps/admin/admin_text.h"
 #include "apps/admin/custody_record_file.h"
 #include "apps/common/command_error.h"
-#include "apps/common/operator_keys.h"
 #include "auth/crypto/master_key.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
-#include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "client/routing/partition_map.h"
 #include "net/http_request.h"
@@ -35,36 +34,31 @@ namespace {
 
 // A name that is not in the map stands for the address in --http.
 ClusterCall CallsTo(const AdminArguments& arguments, const PartitionMap& map) {
-  const auto clients = std::make_shared<std::map<std::string, OperatorClient>>();
-  return [&arguments, &map, clients, key = FindOperatorKey(arguments.keys)](
-             const std::string& name, HttpMethod method, std::string_view path,
-             const RestParameters& parameters) -> Result<std::string> {
-    std::vector<std::string> members;
+  const auto clients = std::make_shared<std::map<std::string, AdminClient>>();
+  return [&arguments, &map, clients](const std::string& name, HttpMethod method,
+                                     std::string_view path,
+                                     const RestParameters& parameters) -> AdminResult<std::string> {
+    std::string members;
     if (const PartitionCluster* const cluster = map.FindCluster(name)) {
       for (const PartitionNode& node : cluster->nodes) {
-        members.push_back(node.rest);
+        members += node.rest + ",";
       }
     }
-    OperatorClient& client =
-        clients->try_emplace(name, members.empty() ? arguments.http : members.front(), key)
-            .first->second;
-    Result<RestResponse> response;
-    do {
-      response = members.empty() ? client.Send(method, path, parameters)
-                                 : client.SendToLeader(members, method, path, parameters);
-    } while (WaitIfRateLimited(response));
-    const std::string label = members.empty() ? "" : "cluster " + name + ": ";
-    if (!response) {
-      return Error(StatusCode::kUnavailable, label + response.error().message());
+    if (!clients->contains(name)) {
+      clients->emplace(name, arguments.Connect(members));
     }
-    if (response->status == kHttpOk) {
-      return response->body;
+    auto response = RequireOk(clients->at(name).Send({method, path}, parameters));
+    if (response) {
+      return std::move(response->body);
     }
-    // A rejected key says nothing about the request.
-    const unsigned status = response->status;
-    const bool is_refused = status / 100 == 4 && status != 401 && status != 403;
-    return Error(is_refused ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
-                 label + AdminErrorText(static_cast<int>(status), response->body));
+    // A rejected key says nothing about the request, and neither does a rate limit.
+    const AdminStatus& error = response.error();
+    const unsigned status = error.http_status();
+    const bool is_refused = status / 100 == 4 && status != 401 && status != 403 && status != 429;
+    return std::unexpected(
+        AdminStatus(Status(is_refused ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
+                           (members.empty() ? "" : "cluster " + name + ": ") + error.message()),
+                    error.api_code(), status));
   };
 }
 
@@ -118,8 +112,8 @@ int RunReconcile(const VenueContext& context, MoneyOptions options, const CLI::O
   const AdminVenue& venue = context.venue;
   if (!venue.is_coordinator) {
     // Alone, this cluster would reopen without a comparison with its peers.
-    const auto cached = context.client.ReadPublic(kNodeMapPath);
-    if (!cached || cached->status == kHttpOk) {
+    const auto cached = context.client.ReadPublic({HttpMethod::kGet, kNodeMapPath});
+    if (!cached || cached->ok()) {
       return FailCommand("admin", cached
                                       ? "this cluster has a Coordinator: give its address in --http"
                                       : cached.error().message());
@@ -142,12 +136,12 @@ int EndKeyHold(const AdminArguments& arguments, const std::string& secret_path) 
     PrintError("admin", secret.error().message());
     return kExitBadInput;
   }
-  OperatorClient client(arguments.http, FindOperatorKey(arguments.keys));
+  AdminClient client = arguments.Connect();
   client.ShowPass(*secret);
-  const auto page = client.Send(RestMethod::kGet, kTimelinePath, {});
+  const auto page = client.Send(AdminEndpointId::kTimeline);
   ClusterFacts facts;
-  if (!page || page->status != kHttpOk) {
-    return PrintAdminResponse(arguments, page, AdminView::kAction);
+  if (!page || !page->ok()) {
+    return PrintAdminResponse(arguments, page);
   }
   if (const Status read = AddTimelinePage(page->body, facts); !read.ok()) {
     return FailCommand("admin", read);
@@ -157,9 +151,9 @@ int EndKeyHold(const AdminArguments& arguments, const std::string& secret_path) 
   }
   RestParameters step;
   step.Add("step", "PROCEED").Add("confirmsKeys", "true").Add("timeline", facts.state.id);
-  step.Add("position", static_cast<std::uint64_t>(facts.position));
-  return PrintAdminResponse(arguments, client.Send(RestMethod::kPost, kTimelinePath, step),
-                            AdminView::kAction);
+  // The operator vouches for the log at any position, so that two operators send the same request.
+  step.Add("position", std::uint64_t{INT64_MAX});
+  return PrintAdminResponse(arguments, client.Send(AdminEndpointId::kTimelineStep, step));
 }
 
 }  // namespace
@@ -192,6 +186,7 @@ void AddReconcileCommand(const AdminBuilder& build) {
   const auto is_trusted = std::make_shared<bool>(false);
   command.add_flag("--trust-file", *is_trusted,
                    "Accept a custody file that looks cut off or rounded, or lacks holdings");
+  build.SecondKeysOption(command);
   build.CallsVenue(command, [options, custody, is_trusted](const VenueContext& context) {
     return RunReconcile(context, *options, *custody, *is_trusted);
   });
@@ -199,7 +194,7 @@ void AddReconcileCommand(const AdminBuilder& build) {
 
 int MoveFreeBalances(const AdminArguments& arguments, const std::string& from,
                      const std::string& to) {
-  OperatorClient client(arguments.http, FindOperatorKey(arguments.keys));
+  AdminClient client = arguments.Connect();
   const auto venue = FindAdminVenue(client);
   if (!venue) {
     return FailCommand("admin", venue.error());

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_route.h"
 #include "apps/cluster/cluster_action.h"
 #include "apps/cluster/cluster_backup_commands.h"
 #include "apps/cluster/cluster_promote_command.h"
@@ -153,8 +154,17 @@ int Verify(const Arguments& arguments) {
   return outcome;
 }
 
-// Only the leader can take a snapshot or step down.
-int SendLeaderAction(const Arguments& arguments, std::string_view path) {
+int TakeSnapshot(const Arguments& arguments) {
+  const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
+  std::vector<std::string> members;
+  for (const SurveyedNode& seen : all) {
+    members.insert(&seen == LeaderOf(all) ? members.begin() : members.end(), seen.addresses.rest);
+  }
+  return all.empty() ? kExitFailed : SendLeaderAction(arguments, members, routes::kSnapshot);
+}
+
+// Goes only to the present leader, because its successor must not step down too.
+int StepDown(const Arguments& arguments) {
   const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
@@ -163,7 +173,7 @@ int SendLeaderAction(const Arguments& arguments, std::string_view path) {
   if (leader == nullptr) {
     return FailCommand("cluster", "no node accepts commands now");
   }
-  return SendNodeAction(arguments, leader->addresses.rest, path, {});
+  return SendNodeAction(arguments, leader->addresses.rest, routes::kStepDown, {});
 }
 
 // Purges the part of the log that no node needs. An unreachable node may need the whole log.
@@ -189,8 +199,8 @@ int Purge(const Arguments& arguments) {
   for (const SurveyedNode& seen : all) {
     RestParameters parameters;
     parameters.Add("position", static_cast<std::uint64_t>(position));
-    outcome = std::max(
-        outcome, SendNodeAction(arguments, seen.addresses.rest, "/cluster/v1/purge", parameters));
+    outcome = std::max(outcome,
+                       SendNodeAction(arguments, seen.addresses.rest, routes::kPurge, parameters));
   }
   return outcome;
 }
@@ -236,9 +246,9 @@ void AddClusterCommand(CLI::App& root, int& exit_code) {
   add("verify", "Compare the nodes' digests at the same positions; exit code 1: they differ",
       [arguments] { return Verify(*arguments); });
   add("snapshot", "Make all nodes take a snapshot at the same position",
-      [arguments] { return SendLeaderAction(*arguments, "/cluster/v1/snapshot"); });
+      [arguments] { return TakeSnapshot(*arguments); });
   add("step-down", "Make the leader finish its requests and hand leadership to another node",
-      [arguments] { return SendLeaderAction(*arguments, "/cluster/v1/step-down"); });
+      [arguments] { return StepDown(*arguments); });
   add("class-archive",
       "Create a Java class archive next to the executable, so that nodes start faster",
       &CreateClassArchive);

@@ -6,13 +6,13 @@
 #include <cstdint>
 #include <string>
 
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_route.h"
 #include "apps/common/command_error.h"
 #include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "base/time_units.h"
-#include "client/rest/rest_client.h"
-#include "client/rest/rest_request.h"
 #include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_addresses.h"
@@ -99,7 +99,6 @@ int RunWaiveLease(const std::string& config_path) {
 }
 
 int RunWaiveOffsite(const std::string& config_path) {
-  constexpr std::uint32_t kWaiverTimeoutMs = 5'000;
   ExchangeConfig config;
   if (const Status status = AdoptNodeSettings(config_path, config); !status.ok()) {
     return FailCommand("cluster", status);
@@ -114,11 +113,9 @@ int RunWaiveOffsite(const std::string& config_path) {
   }
   int exit_code = 0;
   for (const ClusterMember& member : config.members) {
-    const RestRequest request =
-        MakeSignedRequest(RestMethod::kPost, "/cluster/v1/offsite/waiver", {}, *credentials,
-                          SystemClock().WallNs() / kNsPerUs, kWaiverTimeoutMs);
-    const auto response = RestClient(PeerAddressOf(member)).Send(request, kWaiverTimeoutMs);
-    if (response && response->status == 200) {
+    const auto response =
+        AdminClient({PeerAddressOf(member)}, *credentials).SendToNode(routes::kWaiveOffsite);
+    if (response && response->ok()) {
       fmt::print("member {} pays without the second site until that site has caught up\n",
                  member.id);
     } else {

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_route.h"
 #include "apps/cluster/cluster_action.h"
 #include "apps/common/all_nodes.h"
 #include "apps/common/command_error.h"
@@ -85,8 +86,8 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
     RestParameters parameters;
     parameters.Add("without", fmt::format("{}", fmt::join(survey.missing, ",")));
     parameters.Add("clusterId", id);
-    outcome = std::max(outcome, SendNodeAction(arguments, seen->addresses.rest,
-                                               "/cluster/v1/recover", parameters));
+    outcome = std::max(
+        outcome, SendNodeAction(arguments, seen->addresses.rest, routes::kRecover, parameters));
   }
   return outcome;
 }

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_route.h"
 #include "apps/cluster/cluster_action.h"
 #include "apps/common/all_nodes.h"
 #include "apps/common/command_error.h"
@@ -157,7 +158,7 @@ int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
   RestParameters parameters;
   parameters.Add("rules", static_cast<std::uint64_t>(kNewestRules));
   const int exit_code =
-      SendNodeAction(arguments, leader->addresses.rest, "/cluster/v1/rules", parameters);
+      SendNodeAction(arguments, leader->addresses.rest, routes::kActivateRules, parameters);
   for (int polls = 0; exit_code == 0 && polls < kPollsAfterActivation; ++polls) {
     if (std::ranges::all_of(QueryAllNodes(leader->addresses.rest), FollowsNewestRules)) {
       return 0;
@@ -193,7 +194,7 @@ int Follow(const ClusterArguments& arguments, std::vector<SurveyedNode>& all) {
     }
     if (plan.step == UpgradeStep::kStepDown) {
       const int exit_code =
-          SendNodeAction(arguments, LeaderOf(all)->addresses.rest, "/cluster/v1/step-down", {});
+          SendNodeAction(arguments, LeaderOf(all)->addresses.rest, routes::kStepDown, {});
       // Another node may have become the leader since the last poll.
       if (exit_code != 0 && failed_before) {
         return exit_code;

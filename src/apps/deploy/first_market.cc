@@ -1,7 +1,6 @@
 #include "apps/deploy/first_market.h"
 
 #include <fmt/format.h>
-#include <rapidjson/document.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -11,6 +10,9 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/admin/admin_text.h"
 #include "apps/admin/json_table.h"
 #include "apps/deploy/layout/layout.h"
@@ -30,43 +32,45 @@ namespace {
 
 constexpr std::uint64_t kSmokeTestSource = 998'999;
 
+constexpr AdminRoute kSpotAccount{RestMethod::kGet, "/api/v3/account"};
+constexpr AdminRoute kNewSpotOrder{RestMethod::kPost, "/api/v3/order"};
+constexpr AdminRoute kOpenSpotOrders{RestMethod::kGet, "/api/v3/openOrders"};
+constexpr AdminRoute kCancelSpotOrders{RestMethod::kDelete, kOpenSpotOrders.path};
+
 Status UnlessExists(const Status& status) {
   return status.code() == StatusCode::kAlreadyExists ? Status::Ok() : status;
 }
 
-Result<std::string> FieldOf(const Result<std::string>& response, const char* name) {
+Result<std::string> FieldOf(const AdminResult<AdminResponse>& response, const char* name) {
   if (!response) {
-    return response;
+    return std::unexpected(response.error());
   }
-  const rapidjson::Document document = ParseJson(*response);
-  if (!document.IsObject() || !document.HasMember(name)) {
+  if (FindJsonMember(response->json, name) == nullptr) {
     return Error(StatusCode::kCorruption, fmt::format("the response has no {}", name));
   }
-  return MemberText(document, name);
+  return MemberText(response->json, name);
 }
 
 // Deposits or withdraws one unit.
-Status MoveUnit(OperatorSession& session, const char* path, const Credentials& trader,
+Status MoveUnit(OperatorSession& session, AdminEndpointId row, const Credentials& trader,
                 const std::string& asset) {
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto account,
-      FieldOf(session.Send(trader, RestMethod::kGet, "/api/v3/account", {}), "uid"));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto account,
+                            FieldOf(session.Send(trader, kSpotAccount, {}), "uid"));
   // A source's numbers must increase, also from one run to the next.
   const auto number = static_cast<std::uint64_t>(SystemClock().WallNs() / kNsPerUs);
-  return session.Administer(RestMethod::kPost, path,
-                            RestParameters()
-                                .Add("accountId", account)
-                                .Add("asset", asset)
-                                .Add("amount", "1")
-                                .Add("source", kSmokeTestSource)
-                                .Add("number", number));
+  return session.Administer(row, RestParameters()
+                                     .Add("accountId", account)
+                                     .Add("asset", asset)
+                                     .Add("amount", "1")
+                                     .Add("source", kSmokeTestSource)
+                                     .Add("number", number));
 }
 
 Status PlaceUnitOrder(OperatorSession& session, const Credentials& trader,
                       const std::string& symbol, const char* side, const char* expected) {
   const std::string id = fmt::format("smoke-test-{}", SystemClock().WallNs() / kNsPerUs);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto status,
-                            FieldOf(session.Send(trader, RestMethod::kPost, "/api/v3/order",
+                            FieldOf(session.Send(trader, kNewSpotOrder,
                                                  RestParameters()
                                                      .Add("symbol", symbol)
                                                      .Add("side", side)
@@ -83,7 +87,7 @@ Status PlaceUnitOrder(OperatorSession& session, const Credentials& trader,
 }
 
 Status SetMarketStatus(OperatorSession& session, const std::string& symbol, const char* status) {
-  return session.Administer(RestMethod::kPut, "/admin/v1/symbol/status",
+  return session.Administer(AdminEndpointId::kSymbolStatus,
                             RestParameters().Add("symbol", symbol).Add("status", status));
 }
 
@@ -93,15 +97,15 @@ Status TradeOneUnit(OperatorSession& session, const MarketTerms& terms) {
   LOCKSTEP_RETURN_IF_ERROR(SetMarketStatus(session, symbol, "TRADING"));
   for (const Credentials& trader : {keys.maker, keys.taker}) {
     // An interrupted run may have left an order. If there is none, this request is rejected.
-    [[maybe_unused]] const auto cancelled = session.Send(
-        trader, RestMethod::kDelete, "/api/v3/openOrders", RestParameters().Add("symbol", symbol));
+    [[maybe_unused]] const auto cancelled =
+        session.Send(trader, kCancelSpotOrders, RestParameters().Add("symbol", symbol));
   }
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/deposit", keys.maker, terms.base));
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/deposit", keys.taker, terms.quote));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, AdminEndpointId::kDeposit, keys.maker, terms.base));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, AdminEndpointId::kDeposit, keys.taker, terms.quote));
   LOCKSTEP_RETURN_IF_ERROR(PlaceUnitOrder(session, keys.maker, symbol, "SELL", "NEW"));
   LOCKSTEP_RETURN_IF_ERROR(PlaceUnitOrder(session, keys.taker, symbol, "BUY", "FILLED"));
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/withdrawal", keys.maker, terms.quote));
-  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, "/admin/v1/withdrawal", keys.taker, terms.base));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, AdminEndpointId::kWithdraw, keys.maker, terms.quote));
+  LOCKSTEP_RETURN_IF_ERROR(MoveUnit(session, AdminEndpointId::kWithdraw, keys.taker, terms.base));
   return SetMarketStatus(session, symbol, "HALT");
 }
 
@@ -131,7 +135,7 @@ struct MarketPreview {
   std::string text{};
 };
 
-// Appends the asset's ceilings to `text`, and returns its scale.
+// Appends the asset's ceilings to `text`, and returns its scale. kNotFound: the cluster has no previews.
 Result<std::string> PreviewMarketAsset(OperatorSession& session, const std::string& name,
                                        const ScaleOptions::Asset& options,
                                        const std::string& step_size, std::string& text) {
@@ -142,12 +146,14 @@ Result<std::string> PreviewMarketAsset(OperatorSession& session, const std::stri
   AddIfGiven(parameters, "usdPrice", options.usd_price);
   AddIfGiven(parameters, "stepSize", step_size);
   const auto preview =
-      session.Send(session.keys().admin, RestMethod::kGet, "/admin/v1/preview/asset", parameters);
+      session.Send(session.keys().admin, AdminEndpointId::kPreviewAsset, parameters);
   if (!preview) {
     // The caller would take kAlreadyExists for the symbol's.
-    return Error(StatusCode::kUnavailable, name + ": " + preview.error().message());
+    return Error(preview.error().http_status() == kHttpNotFound ? StatusCode::kNotFound
+                                                                : StatusCode::kUnavailable,
+                 name + ": " + preview.error().message());
   }
-  text += AdminText(AdminView::kPreview, *preview);
+  text += AdminText(AdminView::kPreview, preview->body);
   return FieldOf(preview, "scale");
 }
 
@@ -160,13 +166,12 @@ Result<MarketPreview> PreviewMarket(OperatorSession& session, const MarketTerms&
   LOCKSTEP_ASSIGN_OR_RETURN(
       preview.quote_scale,
       PreviewMarketAsset(session, terms.quote, options.quote, "", preview.text));
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto symbol,
-      session.Send(session.keys().admin, RestMethod::kGet, "/admin/v1/preview/symbol",
-                   SymbolParameters(terms, options)
-                       .Add("baseScale", preview.base_scale)
-                       .Add("quoteScale", preview.quote_scale)));
-  preview.text += AdminText(AdminView::kPreview, symbol);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto symbol,
+                            session.Send(session.keys().admin, AdminEndpointId::kPreviewSymbol,
+                                         SymbolParameters(terms, options)
+                                             .Add("baseScale", preview.base_scale)
+                                             .Add("quoteScale", preview.quote_scale)));
+  preview.text += AdminText(AdminView::kPreview, symbol.body);
   return preview;
 }
 
@@ -174,12 +179,10 @@ Status CreateMarket(OperatorSession& session, const MarketTerms& terms, const Sc
                     const MarketPreview& preview) {
   for (const auto& [asset, scale] :
        {std::pair(terms.base, preview.base_scale), std::pair(terms.quote, preview.quote_scale)}) {
-    LOCKSTEP_RETURN_IF_ERROR(
-        UnlessExists(session.Administer(RestMethod::kPost, "/admin/v1/asset",
-                                        RestParameters().Add("asset", asset).Add("scale", scale))));
+    LOCKSTEP_RETURN_IF_ERROR(UnlessExists(session.Administer(
+        AdminEndpointId::kCreateAsset, RestParameters().Add("asset", asset).Add("scale", scale))));
   }
-  return session.Administer(RestMethod::kPost, "/admin/v1/symbol",
-                            SymbolParameters(terms, options));
+  return session.Administer(AdminEndpointId::kCreateSymbol, SymbolParameters(terms, options));
 }
 
 }  // namespace
@@ -188,7 +191,7 @@ Status OpenMarket(OperatorSession& session, const MarketTerms& terms, const Scal
   const auto preview = PreviewMarket(session, terms, options);
   if (!preview) {
     // An older cluster has no previews, and needs none for the default scale.
-    const bool is_older = preview.error().message().contains("HTTP 404");
+    const bool is_older = preview.error().code() == StatusCode::kNotFound;
     const bool is_default = options.base.IsEmpty() && options.quote.IsEmpty();
     return is_older && is_default && !options.is_dry_run ? CreateMarket(session, terms, options, {})
                                                          : preview.error();
@@ -233,9 +236,9 @@ Status RunSmokeTests(const Layout& applied, const std::string& directory, int wa
     session.TradeThrough(edges);
     // A new symbol takes a moment to reach the edge.
     LOCKSTEP_RETURN_IF_ERROR(live.Await([&] {
-      const auto known = session.Send(session.keys().maker, RestMethod::kGet, "/api/v3/openOrders",
+      const auto known = session.Send(session.keys().maker, kOpenSpotOrders,
                                       RestParameters().Add("symbol", market.Symbol()));
-      return known ? Status::Ok() : known.error();
+      return known ? AdminStatus() : known.error();
     }));
     LOCKSTEP_RETURN_IF_ERROR(TradeOneUnit(session, market.terms));
     fmt::print("The trade settled on cluster {}, through {}\n", market.cluster,

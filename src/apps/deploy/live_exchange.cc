@@ -1,22 +1,25 @@
 #include "apps/deploy/live_exchange.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <rapidjson/document.h>
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <cstdio>
 #include <expected>
 #include <optional>
 #include <string_view>
 #include <thread>
 
-#include "admin/api/operator_client.h"
-#include "apps/admin/admin_reads.h"
-#include "apps/deploy/host_system.h"
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
+#include "apps/admin/admin_command.h"
 #include "apps/deploy/layout/change_rules.h"
-#include "apps/deploy/service_keys.h"
 #include "base/clock.h"
-#include "base/os/shell_command.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
@@ -45,12 +48,21 @@ std::string PublicBody(const std::string& url, std::string_view path) {
   return response && response->status == kHttpOk ? response->body : "";
 }
 
-// A Coordinator, or else a node of the home cluster.
-Result<std::string> FindAdminAddress(const Layout& layout) {
+// The Coordinators, or else the nodes of the home cluster.
+std::vector<std::string> AdminAddresses(const Layout& layout) {
   const bool has_map = layout.HasCoordinators();
+  std::vector<std::string> urls;
   for (const PlannedHost& host : has_map ? layout.HostsWith(&PlannedHost::runs_coordinator)
                                          : layout.MembersOf(layout.home())) {
-    std::string url = host.Url("https", has_map ? kCoordinatorPort : kRestPort);
+    urls.push_back(host.Url("https", has_map ? kCoordinatorPort : kRestPort));
+  }
+  return urls;
+}
+
+// The first of those that is ready.
+Result<std::string> FindAdminAddress(const Layout& layout) {
+  const bool has_map = layout.HasCoordinators();
+  for (const std::string& url : AdminAddresses(layout)) {
     if (!PublicBody(url, has_map ? "/healthz" : "/leaderz").empty()) {
       return url;
     }
@@ -96,21 +108,20 @@ Result<LiveExchange> LiveExchange::Open(const std::string& directory, int wait_s
   }
   LOCKSTEP_RETURN_IF_ERROR(TrustOnly(directory + "/ca.pem"));
   SetStatusKey(keys->admin);
-  return LiveExchange(directory, keys->admin, wait_s);
+  return LiveExchange(keys->admin, wait_s);
 }
 
-Status LiveExchange::Await(const std::function<Status()>& attempt) const {
-  constexpr std::int64_t kQuietNs = 10 * kNsPerSecond;
+Status AwaitState(int wait_s, const std::function<Status()>& check, int quiet_s) {
   const SystemClock clock;
   const std::int64_t began_ns = clock.MonotonicNs();
   for (bool has_said = false;;) {
-    Status status = attempt();
+    Status status = check();
     const std::int64_t waited_ns = clock.MonotonicNs() - began_ns;
-    if (status.code() != StatusCode::kUnavailable || waited_ns >= wait_s_ * kNsPerSecond) {
+    if (status.code() != StatusCode::kUnavailable || waited_ns >= wait_s * kNsPerSecond) {
       return status;
     }
-    if (waited_ns >= kQuietNs && !std::exchange(has_said, true)) {
-      fmt::print(stderr, "waiting up to {} s: {}\n", wait_s_, status.message());
+    if (waited_ns >= quiet_s * kNsPerSecond && !std::exchange(has_said, true)) {
+      fmt::print(stderr, "waiting up to {} s: {}\n", wait_s, status.message());
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(500));
   }
@@ -165,12 +176,10 @@ Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
     if (cluster.name == applied.home()) {
       LOCKSTEP_RETURN_IF_ERROR(ReadHome(leader, live));
     }
-    const std::string contracts = PublicBody(leader, "/fapi/v1/exchangeInfo");
-    for (const PlannedMarket& market : layout.markets) {
-      if (contracts.contains(R"("pair":")" + market.terms.Symbol() + '"')) {
-        live.contracts.insert(market.terms.Symbol() + ".P");
-      }
-    }
+    const rapidjson::Document futures = ParseJson(PublicBody(leader, "/fapi/v1/exchangeInfo"));
+    JsonReader(futures).TakeEach("symbols", [&](JsonReader contract) {
+      live.contracts.insert(contract.Text("pair") + ".P");
+    });
   }
   if (!layout.HasCoordinators()) {
     return Status::Ok();
@@ -181,7 +190,7 @@ Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
     LOCKSTEP_ASSIGN_OR_RETURN(address, FindAdminAddress(applied));
   }
   if (address) {
-    const auto map = ParsePartitionMap(PublicBody(*address, "/coordinator/v1/map"));
+    const auto map = ParsePartitionMap(PublicBody(*address, routes::kMap.path));
     if (!map) {
       return NotYet(*address + " shows no map");
     }
@@ -191,44 +200,38 @@ Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
 }
 
 Status LiveExchange::ReadHome(const std::string& leader, LiveState& live) const {
-  OperatorClient client(leader, key_);
-  const auto read = [&](std::string_view path, const auto& take) {
-    const auto response = RequireOk(client.Send(RestMethod::kGet, path, {}));
-    const auto document = ParseJson(response ? response->body : "");
-    if (!document.IsArray()) {
+  AdminClient client({leader}, key_, {.wait_s = 0});  // Survey looks for the leader again
+  const auto read = [&](AdminEndpointId list, const auto& take) {
+    const auto response = RequireOk(client.Send(list));
+    if (!response || !response->json.IsArray()) {
       return NotYet(leader + ": " + (response ? "no list" : response.error().message()));
     }
-    for (const auto& element : document.GetArray()) {
-      JsonReader row(element);
-      take(row);
-    }
+    JsonReader(response->json).ForEachOf(&response->json, "rows", take);
     return Status::Ok();
   };
-  LOCKSTEP_RETURN_IF_ERROR(read("/admin/v1/assets", [&](JsonReader& row) {
+  LOCKSTEP_RETURN_IF_ERROR(read(AdminEndpointId::kAssets, [&](JsonReader& row) {
     live.assets[std::string(row.Text("asset"))] = {.id = row.Number("assetId"),
                                                    .scale = row.Number("scale")};
     row.Take("formerNames", live.former_assets);
   }));
-  return read("/admin/v1/symbols", [&](JsonReader& row) {
+  return read(AdminEndpointId::kSymbols, [&](JsonReader& row) {
     live.symbol_ids[std::string(row.Text("symbol"))] = row.Number("symbolId");
   });
 }
 
 Status LiveExchange::Administer(const Layout& layout, const AdminWords& words) const {
   return Await([&]() -> Status {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto address, FindAdminAddress(layout));
-    std::string command = fmt::format("{} --ca {} admin --http {} --keys {}", OwnProgramWord(),
-                                      ShellWord(directory_ + "/ca.pem"), ShellWord(address),
-                                      ShellWord(directory_ + "/keys.json"));
-    for (const std::string& word : words) {
-      command += " " + ShellWord(word);
-    }
-    const auto output = RunShell(command);
-    if (output || (words[1] == "create" && output.error().message().contains("code -9003"))) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto ready, FindAdminAddress(layout));
+    const AdminStatus status = RunAdminCommand(
+        fmt::format("{},{}", ready, fmt::join(AdminAddresses(layout), ",")), key_, wait_s_, words);
+    if (status.ok() || (words[1] == "create" && status.api_code() == admin_code::kAlreadyExists)) {
       return Status::Ok();
     }
-    const std::string& why = output.error().message();
-    return why.contains("HTTP 400") || why.contains("REFUSED") ? output.error() : NotYet(why);
+    // Anything else passes: the key, an asset or the action has not yet reached every part.
+    const bool is_refused = status.http_status() == kHttpBadRequest ||
+                            status.NeedsSecondOperator() ||
+                            status.code() == StatusCode::kInvalidArgument;
+    return {is_refused ? StatusCode::kIoError : StatusCode::kUnavailable, status.message()};
   });
 }
 

@@ -1,10 +1,9 @@
-// Asks a running exchange about its state, and sends it `lockstep admin` commands.
+// Asks a running exchange about its state, and runs `lockstep admin` commands on it.
 //
 // Errors: kUnavailable says which part does not respond.
 // Threads: the main thread, before any other starts.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <set>
 #include <string>
@@ -19,30 +18,32 @@
 
 namespace lockstep::setup {
 
+// Repeats `check` while it returns kUnavailable, for up to `wait_s`. After `quiet_s`, says why it waits.
+Status AwaitState(int wait_s, const std::function<Status()>& check, int quiet_s = 10);
+
 class LiveExchange {
  public:
   // kInvalidArgument: a file of the operator's directory is missing or malformed.
   [[nodiscard]] static Result<LiveExchange> Open(const std::string& directory, int wait_s);
 
-  // Repeats `attempt` while it returns kUnavailable, for as long as the operator allows.
-  Status Await(const std::function<Status()>& attempt) const;
+  // Waits for a state of the exchange, for as long as the operator allows.
+  Status Await(const std::function<Status()>& check) const { return AwaitState(wait_s_, check); }
 
   // The names of those among one cluster's hosts whose nodes have caught up with its leader.
   [[nodiscard]] static std::set<std::string> Serving(const std::vector<PlannedHost>& nodes);
   // Waits until each cluster of `applied` has a leader. Also asks the hosts that `layout` adds.
   [[nodiscard]] Result<LiveState> Survey(const Layout& applied, const Layout& layout) const;
-  // Repeats the command until it succeeds or is refused. Something that exists counts as created.
+  // Runs the command until it has taken effect on all clusters, or is refused. Something that exists
+  // counts as created.
   Status Administer(const Layout& layout, const AdminWords& words) const;
 
  private:
-  LiveExchange(std::string directory, Credentials key, int wait_s)
-      : directory_(std::move(directory)), key_(std::move(key)), wait_s_(wait_s) {}
+  LiveExchange(Credentials key, int wait_s) : key_(std::move(key)), wait_s_(wait_s) {}
   Status SurveyOnce(const Layout& applied, const Layout& layout, LiveState& live) const;
   Status ReadHome(const std::string& leader, LiveState& live) const;
 
-  std::string directory_;
   Credentials key_;
-  std::int64_t wait_s_;
+  int wait_s_;
 };
 
 }  // namespace lockstep::setup

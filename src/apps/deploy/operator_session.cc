@@ -1,22 +1,16 @@
 #include "apps/deploy/operator_session.h"
 
-#include <chrono>
-#include <cstdint>
-#include <cstdio>
+#include <algorithm>
 #include <string>
-#include <string_view>
-#include <thread>
 
-#include "admin/api/operator_client.h"
-#include "apps/admin/admin_text.h"
-#include "base/clock.h"
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_endpoint.h"
+#include "apps/deploy/live_exchange.h"
 #include "base/os/plain_text.h"
 #include "base/status.h"
-#include "base/time_units.h"
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
 #include "net/address.h"
-#include "net/http_request.h"
 #include "net/tls/trust.h"
 #include "node/cluster/cluster_survey.h"
 #include "protocol/rules.h"
@@ -42,24 +36,11 @@ Result<OperatorSession> OperatorSession::Open(const std::string& directory, int 
   OperatorSession session;
   session.keys_ = *keys;
   session.members_ = std::move(members);
-  const SystemClock clock;
-  const std::int64_t end_ns = clock.MonotonicNs() + wait_s * kNsPerSecond;
-  for (bool is_first = true;; is_first = false) {
-    const std::string trouble = session.FindLeader();
-    if (trouble.empty()) {
-      return session;
-    }
-    if (clock.MonotonicNs() >= end_ns) {
-      return Error(StatusCode::kUnavailable, "the cluster is not ready:" + trouble);
-    }
-    if (is_first) {
-      std::fprintf(stderr, "waiting up to %d s for the cluster:%s\n", wait_s, trouble.c_str());
-    }
-    std::this_thread::sleep_for(std::chrono::seconds(1));
-  }
+  LOCKSTEP_RETURN_IF_ERROR(AwaitState(wait_s, [&] { return session.FindLeader(); }, 0));
+  return session;
 }
 
-std::string OperatorSession::FindLeader() {
+Status OperatorSession::FindLeader() {
   SetStatusKey(keys_.admin);
   std::string trouble;
   for (const std::string& member : members_) {
@@ -77,35 +58,34 @@ std::string OperatorSession::FindLeader() {
       trouble += "leads, but has not activated the newest rules";
     } else {
       leader_ = member;
-      const Status known = Administer(RestMethod::kGet, "/admin/v1/operator", {});
+      const AdminStatus known = StatusOfResponse(
+          AdminClient({member}, keys_.admin, {.wait_s = 0}).Send(AdminEndpointId::kOperator));
       if (known.ok()) {
         return {};
       }
       trouble += known.message() + " Can this node reach the Auth service?";
     }
   }
-  return trouble;
+  return {StatusCode::kUnavailable, "the cluster is not ready:" + trouble};
 }
 
-Result<std::string> OperatorSession::Send(const Credentials& key, RestMethod method,
-                                          std::string_view path, const RestParameters& parameters) {
+AdminResult<AdminResponse> OperatorSession::Send(const Credentials& key, AdminRoute route,
+                                                 const RestParameters& parameters) {
   const bool uses_edge = !edges_.empty() && key.api_key != keys_.admin.api_key;
-  OperatorClient client(uses_edge ? edges_.front() : leader_, key);
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, client.SendToLeader(uses_edge ? edges_ : members_,
-                                                                     method, path, parameters));
+  std::vector<std::string> addresses = uses_edge ? edges_ : members_;
+  std::ranges::rotate(addresses, std::ranges::find(addresses, leader_));
+  AdminClient client(std::move(addresses), key);
+  auto response = RequireOk(client.Send(route, parameters));
   leader_ = uses_edge ? leader_ : client.address();
-  if (response.status != kHttpOk) {
-    return Error(response.body.contains("\"code\":-9003") ? StatusCode::kAlreadyExists
-                                                          : StatusCode::kUnavailable,
-                 AdminErrorText(static_cast<int>(response.status), response.body));
+  if (!response && response.error().api_code() == admin_code::kAlreadyExists) {
+    return Error(StatusCode::kAlreadyExists, response.error().message());
   }
-  return response.body;
+  return response;
 }
 
-Status OperatorSession::Administer(RestMethod method, std::string_view path,
-                                   const RestParameters& parameters) {
-  const auto response = Send(keys_.admin, method, path, parameters);
-  return response ? Status::Ok() : response.error();
+AdminStatus OperatorSession::Administer(AdminRoute route, const RestParameters& parameters) {
+  const auto response = Send(keys_.admin, route, parameters);
+  return response ? AdminStatus() : response.error();
 }
 
 }  // namespace lockstep::setup

@@ -3,10 +3,11 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "base/status.h"
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
@@ -21,13 +22,11 @@ class OperatorSession {
   [[nodiscard]] static Result<OperatorSession> Open(const std::string& directory, int wait_s,
                                                     std::vector<std::string> members = {});
 
-  // Returns the response's body. Resends the same bytes to other members during a failover.
-  // kAlreadyExists: the asset or symbol exists; kUnavailable: another rejection, or no response.
-  [[nodiscard]] Result<std::string> Send(const Credentials& key, RestMethod method,
-                                         std::string_view path, const RestParameters& parameters);
+  // kAlreadyExists: the asset or symbol exists. Other errors: those of AdminClient and RequireOk.
+  [[nodiscard]] AdminResult<AdminResponse> Send(const Credentials& key, AdminRoute route,
+                                                const RestParameters& parameters);
   // Like Send with the ADMIN key, for an action whose response is not needed.
-  [[nodiscard]] Status Administer(RestMethod method, std::string_view path,
-                                  const RestParameters& parameters);
+  [[nodiscard]] AdminStatus Administer(AdminRoute route, const RestParameters& parameters);
 
   // From now on, requests with any key but the operator's go to these edges.
   void TradeThrough(std::vector<std::string> edges) { edges_ = std::move(edges); }
@@ -36,8 +35,7 @@ class OperatorSession {
   [[nodiscard]] const std::string& leader() const { return leader_; }
 
  private:
-  // Returns why the cluster is not ready; empty: it is.
-  std::string FindLeader();
+  Status FindLeader();
 
   KeysFile keys_;
   std::vector<std::string> members_;

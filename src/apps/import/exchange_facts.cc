@@ -2,7 +2,9 @@
 
 #include <vector>
 
-#include "net/http_request.h"
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_route.h"
+#include "client/rest/rest_request.h"
 #include "protocol/decimal.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
@@ -10,29 +12,27 @@
 namespace lockstep {
 namespace {
 
-constexpr char kImportStatePath[] = "/admin/v1/import";
-
 RestParameters OnCluster(const std::string& cluster) {
   return cluster.empty() ? RestParameters() : RestParameters().Add("cluster", cluster);
 }
 
-// Calls `read(reader)` with the response. An array becomes the member "rows".
-Status ReadResponse(const std::string& body, const auto& read) {
-  const auto done =
-      ReadJson<bool>(body.starts_with('[') ? "{\"rows\":" + body + "}" : body,
-                     "the exchange's response", [&](JsonReader& reader, bool& is_read) {
-                       read(reader);
-                       is_read = true;
-                       return Status::Ok();
-                     });
-  return done ? Status::Ok() : done.error();
+// Calls `read(reader)` with the response, or with each of its rows if it is an array.
+Status ReadResponse(const AdminResponse& response, const auto& read) {
+  JsonReader reader(response.json);
+  if (response.json.IsObject()) {
+    read(reader);
+  } else {
+    reader.ForEachOf(&response.json, "rows", read);
+  }
+  return reader.wrong().empty() ? Status::Ok()
+                                : Status(StatusCode::kCorruption,
+                                         "the exchange's response has no valid " + reader.wrong());
 }
 
-Status Fetch(const ImportVenue& venue, std::string_view path, const RestParameters& parameters,
+Status Fetch(const ImportVenue& venue, AdminEndpointId row, const RestParameters& parameters,
              const auto& read) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto body,
-                            BodyOfSuccess(venue.send(RestMethod::kGet, path, parameters)));
-  return ReadResponse(body, read);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, RequireOk(venue.exchange.Send(row, parameters)));
+  return ReadResponse(response, read);
 }
 
 Status FetchRows(const ImportVenue& venue, const RestParameters& parameters, const char* member,
@@ -40,10 +40,11 @@ Status FetchRows(const ImportVenue& venue, const RestParameters& parameters, con
   std::uint64_t next = 0;
   do {
     const RestParameters page = RestParameters(parameters).Add("from", std::exchange(next, 0));
-    LOCKSTEP_RETURN_IF_ERROR(Fetch(venue, kImportStatePath, page, [&](JsonReader& reader) {
-      reader.ForEach(member, read_row);
-      reader.Take("next", next);
-    }));
+    LOCKSTEP_RETURN_IF_ERROR(
+        Fetch(venue, AdminEndpointId::kImportState, page, [&](JsonReader& reader) {
+          reader.ForEach(member, read_row);
+          reader.Take("next", next);
+        }));
   } while (next != 0);
   return Status::Ok();
 }
@@ -58,27 +59,25 @@ std::pair<std::string, std::int64_t> FundsOfRow(JsonReader& row, const ExchangeF
 }
 
 Status ReadAssetsOf(const ImportVenue& venue, const std::string& cluster, ExchangeFacts& facts) {
-  return Fetch(venue, "/admin/v1/assets", OnCluster(cluster), [&](JsonReader& reader) {
-    reader.ForEach("rows", [&](JsonReader& row) {
-      const AssetInfo asset{.id = AssetId(static_cast<std::uint32_t>(row.Number("assetId"))),
-                            .name = row.Text("asset"),
-                            .scale = static_cast<int>(row.Number("scale"))};
-      facts.assets.emplace(asset.name, asset);
-      facts.clusters[cluster].assets.insert(asset.name);
-      std::vector<std::string> former_names;
-      row.Take("formerNames", former_names);
-      for (const std::string& name : former_names) {
-        facts.former_names.emplace(name, asset.name);
-      }
-    });
+  return Fetch(venue, AdminEndpointId::kAssets, OnCluster(cluster), [&](JsonReader& row) {
+    const AssetInfo asset{.id = AssetId(static_cast<std::uint32_t>(row.Number("assetId"))),
+                          .name = row.Text("asset"),
+                          .scale = static_cast<int>(row.Number("scale"))};
+    facts.assets.emplace(asset.name, asset);
+    facts.clusters[cluster].assets.insert(asset.name);
+    std::vector<std::string> former_names;
+    row.Take("formerNames", former_names);
+    for (const std::string& name : former_names) {
+      facts.former_names.emplace(name, asset.name);
+    }
   });
 }
 
 Status ReadSymbolsOf(const ImportVenue& venue, const std::string& cluster, ExchangeFacts& facts) {
   LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto body,
-      BodyOfSuccess(venue.send(RestMethod::kGet, "/admin/v1/symbols", OnCluster(cluster))));
-  const rapidjson::Document symbols = ParseForeignJson(body);
+      const auto response,
+      RequireOk(venue.exchange.Send(AdminEndpointId::kSymbols, OnCluster(cluster))));
+  const rapidjson::Document symbols = ParseForeignJson(response.body);
   if (symbols.HasParseError() || !symbols.IsArray()) {
     return {StatusCode::kCorruption, "the exchange's list of symbols is not a JSON array"};
   }
@@ -100,7 +99,7 @@ Status ReadSymbolsOf(const ImportVenue& venue, const std::string& cluster, Excha
 Status ReadRoomOf(const ImportVenue& venue, const std::string& cluster, ExchangeFacts& facts) {
   std::int64_t rules = 0;
   LOCKSTEP_RETURN_IF_ERROR(
-      Fetch(venue, kImportStatePath, OnCluster(cluster), [&](JsonReader& reader) {
+      Fetch(venue, AdminEndpointId::kImportState, OnCluster(cluster), [&](JsonReader& reader) {
         rules = reader.Number("rules");
         facts.clusters[cluster].room = {.accounts = reader.Number("accounts"),
                                         .receipts = reader.Number("receipts"),
@@ -122,7 +121,7 @@ Status ReadRoomOf(const ImportVenue& venue, const std::string& cluster, Exchange
 // A node of several clusters would take only a part of the import.
 Status CheckIsWholeExchange(const ImportVenue& venue) {
   std::string cluster;
-  LOCKSTEP_RETURN_IF_ERROR(Fetch(venue, "/admin/v1/operator", {},
+  LOCKSTEP_RETURN_IF_ERROR(Fetch(venue, AdminEndpointId::kOperator, {},
                                  [&](JsonReader& reader) { reader.Take("cluster", cluster); }));
   return cluster.empty()
              ? Status::Ok()
@@ -131,27 +130,24 @@ Status CheckIsWholeExchange(const ImportVenue& venue) {
 }
 
 Status ReadKnownUsers(const ImportVenue& venue, ExchangeFacts& facts) {
-  constexpr unsigned kNoSuchPath = 404;
   std::string last;
   do {
     auto response =
-        venue.send(RestMethod::kGet, "/auth/v1/import",
-                   last.empty() ? RestParameters() : RestParameters().Add("after", last));
-    if (response && response->status == kNoSuchPath) {
+        venue.auth.Send(routes::kImportedUsers,
+                        last.empty() ? RestParameters() : RestParameters().Add("after", last));
+    if (response && response->status == kHttpNotFound) {
       return {StatusCode::kUnavailable, "users need the Auth service: give its address in --auth"};
     }
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto body, BodyOfSuccess(std::move(response)));
-    LOCKSTEP_ASSIGN_OR_RETURN(last, TakeListedUsers(body, facts));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto users, RequireOk(std::move(response)));
+    LOCKSTEP_ASSIGN_OR_RETURN(last, TakeListedUsers(users, facts));
   } while (!last.empty());
   return Status::Ok();
 }
 
 Status ReadKnownAddresses(const ImportVenue& venue, ExchangeFacts& facts) {
-  LOCKSTEP_RETURN_IF_ERROR(Fetch(venue, "/admin/v1/custody/terms", {}, [&](JsonReader& reader) {
-    reader.ForEach("rows", [&](JsonReader& row) {
-      facts.networks[row.Text("network")] = {.address_pattern = {row.Text("addressRegex")},
-                                             .memo_pattern = {row.Text("memoRegex")}};
-    });
+  LOCKSTEP_RETURN_IF_ERROR(Fetch(venue, AdminEndpointId::kCustodyTerms, {}, [&](JsonReader& row) {
+    facts.networks[row.Text("network")] = {.address_pattern = {row.Text("addressRegex")},
+                                           .memo_pattern = {row.Text("memoRegex")}};
   }));
   return FetchRows(venue, OnCluster(facts.home).Add("what", "ADDRESSES"), "addresses",
                    [&](JsonReader& row) {
@@ -225,9 +221,9 @@ Result<OpeningAmounts> ReadCredited(const ImportVenue& venue, const std::string&
   return credited;
 }
 
-Result<std::string> TakeListedUsers(const std::string& body, ExchangeFacts& facts) {
+Result<std::string> TakeListedUsers(const AdminResponse& response, ExchangeFacts& facts) {
   std::string last;
-  LOCKSTEP_RETURN_IF_ERROR(ReadResponse(body, [&](JsonReader& reader) {
+  LOCKSTEP_RETURN_IF_ERROR(ReadResponse(response, [&](JsonReader& reader) {
     reader.ForEach("users", [&](JsonReader& row) {
       last = row.Text("name");
       facts.users[last] = {.name = last,
@@ -244,30 +240,6 @@ Result<std::string> TakeListedUsers(const std::string& body, ExchangeFacts& fact
     }
   }));
   return last;
-}
-
-Result<std::string> BodyOfSuccess(Result<RestResponse> response) {
-  if (!response) {
-    return std::unexpected(response.error());
-  }
-  if (response->status == kHttpOk) {
-    return std::move(response->body);
-  }
-  const rapidjson::Document error = ParseJson(response->body);
-  const std::string_view message = FindJsonString(error, "msg");
-  return Error(StatusCode::kUnavailable,
-               "HTTP " + std::to_string(response->status) + ", code " +
-                   std::to_string(RefusalCodeOf(response)) + ": " +
-                   std::string(message.empty() ? response->body : message));
-}
-
-std::int64_t RefusalCodeOf(const Result<RestResponse>& response) {
-  std::int64_t code = 0;
-  if (response && response->status != kHttpOk) {
-    const rapidjson::Document error = ParseJson(response->body);
-    JsonReader(error).Take("code", code);
-  }
-  return code;
 }
 
 }  // namespace lockstep

@@ -1,6 +1,6 @@
 // What the exchange already has, as far as an import needs to know.
 //
-// Errors: those of ImportVenue::send; kUnavailable for a refusal; kCorruption for a malformed response.
+// Errors: those of AdminClient; kUnavailable for a refusal; kCorruption for a malformed response.
 // Threads: one.
 #pragma once
 
@@ -13,6 +13,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "admin/api/admin_response.h"
 #include "apps/import/import_job.h"
 #include "base/status.h"
 #include "protocol/custody.h"
@@ -67,12 +68,8 @@ struct ExchangeFacts {
 // An empty `name` stands for all imports.
 [[nodiscard]] Result<OpeningAmounts> ReadCredited(const ImportVenue& venue, const std::string& name,
                                                   const ExchangeFacts& facts);
-// Adds the users of a response from /auth/v1/import. Returns the last name; empty: there is none.
-[[nodiscard]] Result<std::string> TakeListedUsers(const std::string& body, ExchangeFacts& facts);
-
-// Returns the body of a response with status 200.
-[[nodiscard]] Result<std::string> BodyOfSuccess(Result<RestResponse> response);
-// Returns 0 unless the response is an error with a code.
-[[nodiscard]] std::int64_t RefusalCodeOf(const Result<RestResponse>& response);
+// Adds the users of a response from the Auth service. Returns the last name; empty: there is none.
+[[nodiscard]] Result<std::string> TakeListedUsers(const AdminResponse& response,
+                                                  ExchangeFacts& facts);
 
 }  // namespace lockstep

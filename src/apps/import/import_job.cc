@@ -153,10 +153,7 @@ Status RunImport(const ImportOptions& options, const ImportVenue& venue,
     output.report("dry run: the files have no errors, and nothing has changed");
     return Status::Ok();
   }
-  LOCKSTEP_RETURN_IF_ERROR(steps.SetCutoffs());
-  LOCKSTEP_RETURN_IF_ERROR(steps.CreditBalances(customers));
-  // Balances that wait for approval may be exported again, with the deposits that have arrived since.
-  LOCKSTEP_RETURN_IF_ERROR(steps.AssignAddresses(customers));
+  LOCKSTEP_RETURN_IF_ERROR(steps.OpenWallets(customers));
   output.report(options.balances.empty()
                     ? "the import is complete"
                     : "the import is complete: the exchange has credited exactly these totals");

@@ -8,9 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "admin/api/admin_client.h"
 #include "base/status.h"
-#include "client/rest/rest_client.h"
-#include "client/rest/rest_request.h"
 #include "client/routing/partition_map.h"
 
 namespace lockstep {
@@ -39,10 +38,8 @@ struct ImportOptions {
 };
 
 struct ImportVenue {
-  // Signs a request to a path under /admin/v1, /coordinator/v1 or /auth/v1. Repeats it until the
-  // response is definite, and returns any such response.
-  std::function<Result<RestResponse>(RestMethod, std::string_view path, const RestParameters&)>
-      send;
+  AdminClient& exchange;
+  AdminClient& auth;
   std::optional<PartitionMap> map = {};  // with a Coordinator
 };
 

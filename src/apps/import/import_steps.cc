@@ -6,17 +6,19 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <string_view>
 #include <thread>
 #include <vector>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_route.h"
 #include "admin/opening_plan.h"
 #include "base/hex.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kUnknownAccountCode = -9001;
-constexpr std::int64_t kSecondOperatorCode = -9022;
 // A request's body has 64 KiB, and an escaped character takes three bytes.
 constexpr std::size_t kMaxEncodedBatchBytes = std::size_t{48} << 10U;
 // For a new account to reach the leader, or a new asset all clusters.
@@ -45,25 +47,42 @@ std::vector<ImportBatch> SplitIntoBatches(const std::vector<std::string>& rows, 
   return batches;
 }
 
-Status StatusOfCall(const std::string& what, const Result<std::string>& body) {
-  return body ? Status::Ok()
-              : Status(StatusCode::kUnavailable, what + ": " + body.error().message());
+AdminStatus StatusOfCall(std::string_view what, const Result<AdminResponse>& response) {
+  const AdminStatus status = StatusOfResponse(response);
+  return status.ok() ? status
+                     : AdminStatus(Status(StatusCode::kUnavailable,
+                                          fmt::format("{}: {}", what, status.message())),
+                                   status.api_code());
+}
+
+AdminStatus AwaitsOperator(std::string_view what) {
+  return {
+      Status(StatusCode::kUnavailable,
+             fmt::format("{} need two operators. Another operator must now run this import with "
+                         "the same files and options, today or tomorrow (UTC). With "
+                         "--second-keys, one run is enough",
+                         what)),
+      admin_code::kNeedsSecondOperator};
 }
 
 }  // namespace
 
-// After a lost response, the repeat is refused. So the exchange's lists decide, not the response.
+// Another run may be creating the same asset. So the exchange's lists decide, not the response.
 Status ImportSteps::CreateAsset(const AssetInfo& asset) {
-  const auto response = venue_.send(RestMethod::kPost, "/admin/v1/asset",
-                                    RestParameters()
-                                        .Add("asset", asset.name)
-                                        .Add("scale", static_cast<std::uint64_t>(asset.scale))
-                                        .Add("assetId", asset.id.value()));
-  const auto body = BodyOfSuccess(response);
-  if (body && !body->contains("\"complete\":false")) {
-    return Status::Ok();
+  const auto response = venue_.exchange.Send(
+      AdminEndpointId::kCreateAsset, RestParameters()
+                                         .Add("asset", asset.name)
+                                         .Add("scale", static_cast<std::uint64_t>(asset.scale))
+                                         .Add("assetId", asset.id.value()));
+  const bool is_accepted = response && response->ok();
+  if (is_accepted) {
+    bool is_complete = true;  // only a Coordinator says so
+    JsonReader(response->json).Take("complete", is_complete);
+    if (is_complete) {
+      return Status::Ok();
+    }
   }
-  for (int attempt = 0; response && attempt < (body ? kMaxSpreadAttempts : 1); ++attempt) {
+  for (int attempt = 0; response && attempt < (is_accepted ? kMaxSpreadAttempts : 1); ++attempt) {
     LOCKSTEP_ASSIGN_OR_RETURN(const ExchangeFacts now, ReadListings(venue_));
     const auto has_it = [&](const auto& one) { return one.second.assets.contains(asset.name); };
     if (std::ranges::all_of(now.clusters, has_it) &&
@@ -72,8 +91,10 @@ Status ImportSteps::CreateAsset(const AssetInfo& asset) {
     }
     std::this_thread::sleep_for(kSpreadPause);
   }
-  return {StatusCode::kUnavailable,
-          asset.name + ": " + (body ? "a cluster lacks it: " + *body : body.error().message())};
+  if (is_accepted) {
+    return {StatusCode::kUnavailable, asset.name + ": a cluster lacks it: " + response->body};
+  }
+  return StatusOfCall(asset.name, response);
 }
 
 Status ImportSteps::CreateMarket(const PlannedListings::Market& market) {
@@ -83,25 +104,23 @@ Status ImportSteps::CreateMarket(const PlannedListings::Market& market) {
     if (venue_.map) {
       parameters.Add("cluster", market.cluster);
     }
-    const auto response = venue_.send(RestMethod::kPost, "/admin/v1/symbol", parameters);
-    const auto body = BodyOfSuccess(response);
-    if (body || !response) {
-      return StatusOfCall(market.symbol, body);
+    const auto response = venue_.exchange.Send(AdminEndpointId::kCreateSymbol, parameters);
+    if (!response || response->ok()) {
+      return StatusOfCall(market.symbol, response);
     }
     LOCKSTEP_ASSIGN_OR_RETURN(const ExchangeFacts now, ReadListings(venue_));
     if (!now.clusters.at(market.cluster).symbols.contains(market.symbol)) {
-      return StatusOfCall(market.symbol, body);
+      return StatusOfCall(market.symbol, response);
     }
   }
   if (!venue_.map) {
     return Status::Ok();
   }
-  return StatusOfCall(market.symbol,
-                      BodyOfSuccess(venue_.send(RestMethod::kPut, "/coordinator/v1/placement",
-                                                RestParameters()
-                                                    .Add("symbol", market.symbol)
-                                                    .Add("symbolId", market.id)
-                                                    .Add("cluster", market.cluster))));
+  return StatusOfCall(market.symbol, venue_.exchange.Send(routes::kPlaceSymbol,
+                                                          RestParameters()
+                                                              .Add("symbol", market.symbol)
+                                                              .Add("symbolId", market.id)
+                                                              .Add("cluster", market.cluster)));
 }
 
 Status ImportSteps::CreateListings(const PlannedListings& planned) {
@@ -120,13 +139,15 @@ Status ImportSteps::CreateListings(const PlannedListings& planned) {
 }
 
 Status ImportSteps::SendUsers(const std::string& users, bool renews_codes) {
-  const auto body = BodyOfSuccess(venue_.send(RestMethod::kPost, "/auth/v1/import",
-                                              RestParameters()
-                                                  .Add("name", options_.name)
-                                                  .Add("codeDays", options_.code_days)
-                                                  .Add("newCodes", renews_codes ? "true" : "false")
-                                                  .Add("users", users)));
-  return StatusOfCall("users", body ? TakeListedUsers(*body, facts_) : body);
+  const auto response =
+      venue_.auth.Send(routes::kImportUsers, RestParameters()
+                                                 .Add("name", options_.name)
+                                                 .Add("codeDays", options_.code_days)
+                                                 .Add("newCodes", renews_codes ? "true" : "false")
+                                                 .Add("users", users));
+  LOCKSTEP_RETURN_IF_ERROR(StatusOfCall("users", response));
+  const auto last = TakeListedUsers(*response, facts_);
+  return last ? Status::Ok() : last.error();
 }
 
 Status ImportSteps::CreateUsers(const PlannedCustomers& planned, CodeFile& codes) {
@@ -163,17 +184,47 @@ Status ImportSteps::CreateUsers(const PlannedCustomers& planned, CodeFile& codes
   return Status::Ok();
 }
 
-Status ImportSteps::SendBatch(const char* path, const RestParameters& parameters) {
+Status ImportSteps::OpenWallets(const PlannedCustomers& planned) {
+  // The cutoffs come first, so that no old deposit can be credited.
+  LOCKSTEP_RETURN_IF_ERROR(SetCutoffs());
+  AdminStatus status = CreditBalances(planned);
+  // Balances that wait for approval may be exported again, with the deposits that have arrived since.
+  if (status.ok()) {
+    status = AssignAddresses(planned);
+  }
+  if (status.NeedsSecondOperator()) {
+    // Every run sets the cutoffs. Without this proposal, the next operator would get no further.
+    static_cast<void>(SetCutoffs());
+  }
+  return status;
+}
+
+AdminStatus ImportSteps::SendBatch(AdminEndpointId row, const RestParameters& parameters) {
   for (int attempt = 1;; ++attempt) {
-    const auto response = venue_.send(RestMethod::kPost, path, parameters);
-    if (RefusalCodeOf(response) != kUnknownAccountCode || attempt == kMaxSpreadAttempts) {
-      return StatusOfCall(path, BodyOfSuccess(response));
+    AdminStatus status = StatusOfCall(EndpointOf(row).path, venue_.exchange.Send(row, parameters));
+    if (status.api_code() != admin_code::kUnknownAccount || attempt == kMaxSpreadAttempts) {
+      return status;
     }
     std::this_thread::sleep_for(kSpreadPause);
   }
 }
 
-Status ImportSteps::SetCutoffs() {
+AdminStatus ImportSteps::SendRows(const char* what, AdminEndpointId row,
+                                  const std::vector<std::string>& rows,
+                                  const RestParameters& others) {
+  std::uint64_t done = 0;
+  for (const ImportBatch& batch : SplitIntoBatches(rows, ';')) {
+    AdminStatus status = SendBatch(row, RestParameters(others).Add("rows", batch.text));
+    if (status.ok()) {
+      output_.progress(what, done += batch.rows, rows.size());
+    } else if (!status.NeedsSecondOperator()) {
+      return status;
+    }
+  }
+  return done == rows.size() ? AdminStatus() : AwaitsOperator(fmt::format("the {}", what));
+}
+
+AdminStatus ImportSteps::SetCutoffs() {
   if (options_.cutoff_s == 0) {
     return Status::Ok();
   }
@@ -184,33 +235,22 @@ Status ImportSteps::SetCutoffs() {
       rows.push_back(std::to_string(user.account));
     }
   }
-  std::uint64_t done = 0;
-  for (const ImportBatch& batch : SplitIntoBatches(rows, ';')) {
-    RestParameters parameters;
-    parameters.Add("rows", batch.text).Add("arrivalSeconds", options_.cutoff_s);
-    LOCKSTEP_RETURN_IF_ERROR(SendBatch("/admin/v1/import/cutoffs", parameters));
-    output_.progress("cutoffs", done += batch.rows, rows.size());
-  }
-  return Status::Ok();
+  std::ranges::sort(rows);  // both operators must send the same batches
+  return SendRows("cutoffs", AdminEndpointId::kImportCutoffs, rows,
+                  RestParameters().Add("arrivalSeconds", options_.cutoff_s));
 }
 
-Status ImportSteps::AssignAddresses(const PlannedCustomers& planned) {
+AdminStatus ImportSteps::AssignAddresses(const PlannedCustomers& planned) {
   std::vector<std::string> rows;
   rows.reserve(planned.new_addresses.size());
   for (const auto& [user, address] : planned.new_addresses) {
     rows.push_back(fmt::format("{},{},{},{}", facts_.users.at(user).account, address.network.view(),
                                address.address.view(), address.tag.view()));
   }
-  std::uint64_t done = 0;
-  for (const ImportBatch& batch : SplitIntoBatches(rows, ';')) {
-    LOCKSTEP_RETURN_IF_ERROR(
-        SendBatch("/admin/v1/import/addresses", RestParameters().Add("rows", batch.text)));
-    output_.progress("addresses", done += batch.rows, rows.size());
-  }
-  return Status::Ok();
+  return SendRows("addresses", AdminEndpointId::kImportAddresses, rows, {});
 }
 
-Status ImportSteps::CreditBalances(const PlannedCustomers& planned) {
+AdminStatus ImportSteps::CreditBalances(const PlannedCustomers& planned) {
   if (planned.new_balances == 0) {
     return Status::Ok();
   }
@@ -230,15 +270,14 @@ Status ImportSteps::CreditBalances(const PlannedCustomers& planned) {
   std::vector<std::string> texts(batches.size());
   std::ranges::transform(batches, texts.begin(), &ImportBatch::text);
   const OpeningPlan plan = MakeOpeningPlan(options_.name, texts);
-  const auto approval = venue_.send(RestMethod::kPost, "/admin/v1/import/approval",
-                                    RestParameters().Add("plan", HexEncode(plan.hash)));
-  if (RefusalCodeOf(approval) == kSecondOperatorCode) {
-    return {StatusCode::kUnavailable,
-            "the balances (plan " + HexEncode(plan.hash) +
-                ") need two operators. They are credited when another operator runs this import "
-                "with the same balances, today or tomorrow (UTC)"};
+  if (AdminStatus approval = StatusOfCall(
+          "the plan", venue_.exchange.Send(AdminEndpointId::kApproveImport,
+                                           RestParameters().Add("plan", HexEncode(plan.hash))));
+      !approval.ok()) {
+    return approval.NeedsSecondOperator()
+               ? AwaitsOperator("the balances (plan " + HexEncode(plan.hash) + ")")
+               : approval;
   }
-  LOCKSTEP_RETURN_IF_ERROR(StatusOfCall("the plan", BodyOfSuccess(approval)));
   std::size_t done = 0;
   for (std::size_t i = 0; i < batches.size(); ++i) {
     const auto first = is_credited.begin() + static_cast<std::ptrdiff_t>(done);
@@ -246,7 +285,7 @@ Status ImportSteps::CreditBalances(const PlannedCustomers& planned) {
       RestParameters parameters;
       parameters.Add("name", options_.name).Add("rows", texts[i]);
       LOCKSTEP_RETURN_IF_ERROR(
-          SendBatch("/admin/v1/import/balances",
+          SendBatch(AdminEndpointId::kImportBalances,
                     plan.proofs[i].empty() ? parameters : parameters.Add("proof", plan.proofs[i])));
     }
     output_.progress("balances", done += batches[i].rows, rows.size());

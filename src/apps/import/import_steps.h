@@ -5,12 +5,16 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
 #include "apps/import/code_file.h"
 #include "apps/import/exchange_facts.h"
 #include "apps/import/import_checks.h"
 #include "apps/import/import_job.h"
 #include "base/status.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep {
 
@@ -23,18 +27,22 @@ class ImportSteps {
 
   [[nodiscard]] Status CreateListings(const PlannedListings& planned);
   [[nodiscard]] Status CreateUsers(const PlannedCustomers& planned, CodeFile& codes);
-  // Must come before the balances and the addresses, so that no old deposit can be credited.
-  [[nodiscard]] Status SetCutoffs();
-  [[nodiscard]] Status AssignAddresses(const PlannedCustomers& planned);
-  // Also fails while the plan waits for a second operator, or unless the exchange then has exactly
-  // the file's balances.
-  [[nodiscard]] Status CreditBalances(const PlannedCustomers& planned);
+  // Sets the cutoffs, credits the balances and assigns the addresses. Also fails while a step waits
+  // for a second operator, or unless the exchange then has exactly the file's balances.
+  [[nodiscard]] Status OpenWallets(const PlannedCustomers& planned);
 
  private:
   [[nodiscard]] Status CreateAsset(const AssetInfo& asset);
   [[nodiscard]] Status CreateMarket(const PlannedListings::Market& market);
   [[nodiscard]] Status SendUsers(const std::string& users, bool renews_codes);
-  [[nodiscard]] Status SendBatch(const char* path, const RestParameters& parameters);
+  [[nodiscard]] AdminStatus SetCutoffs();
+  [[nodiscard]] AdminStatus CreditBalances(const PlannedCustomers& planned);
+  [[nodiscard]] AdminStatus AssignAddresses(const PlannedCustomers& planned);
+  // Goes on past a batch that waits for a second operator, so that one run proposes them all.
+  [[nodiscard]] AdminStatus SendRows(const char* what, AdminEndpointId row,
+                                     const std::vector<std::string>& rows,
+                                     const RestParameters& others);
+  [[nodiscard]] AdminStatus SendBatch(AdminEndpointId row, const RestParameters& parameters);
 
   const ImportOptions& options_;
   const ImportVenue& venue_;

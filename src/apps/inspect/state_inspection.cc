@@ -162,7 +162,7 @@ bool ReportDebts(const MatchingEngine& engine) {
     PrintInspectNote(fmt::format("audit: {} has paid {} {} that it did not have{}{}", debtor,
                                  DecimalText(debt.amount, debt.scale), debt.asset,
                                  debt.is_new ? "" : ", before rules 8",
-                                 is_fund ? ". Pay it in with POST /fapi/v1/fundPayment" : ""));
+                                 is_fund ? ". Pay it in with `lockstep admin funds pay`" : ""));
     has_new_debt = has_new_debt || debt.is_new;
   }
   return has_new_debt;

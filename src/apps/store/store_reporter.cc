@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "admin/api/admin_route.h"
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
@@ -69,9 +70,9 @@ Result<std::int64_t> StoreReporter::Report(RestClient& client) {
   }
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto response,
-      client.Send(MakeSignedRequest(RestMethod::kPost, "/cluster/v1/offsite/store", parameters,
-                                    cluster_.credentials, SystemClock().WallNs() / kNsPerUs,
-                                    kReportWindowMs),
+      client.Send(MakeSignedRequest(routes::kReportStore.method, routes::kReportStore.path,
+                                    parameters, cluster_.credentials,
+                                    SystemClock().WallNs() / kNsPerUs, kReportWindowMs),
                   kReportTimeoutMs));
   if (response.status / 100 == 4) {
     return -1;  // for example, a member of an earlier release

@@ -73,6 +73,7 @@ class RestClient::Impl {
   }
 
   [[nodiscard]] int connection() const { return socket_ ? socket_->descriptor() : -1; }
+  [[nodiscard]] std::uint64_t lost_responses() const { return lost_responses_; }
 
  private:
   Result<RestResponse> Attempt(const RestRequest& request, std::int64_t timeout_ms) {
@@ -84,6 +85,7 @@ class RestClient::Impl {
     const Status received = Exchange(request, deadline, parser);
     if (!received.ok()) {
       socket_.reset();
+      ++lost_responses_;
     }
     return received.ok() ? Result<RestResponse>(ToResponse(parser)) : std::unexpected(received);
   }
@@ -124,6 +126,7 @@ class RestClient::Impl {
 
   const std::string address_;
   std::optional<BlockingSocket> socket_;
+  std::uint64_t lost_responses_ = 0;
 };
 
 RestClient::RestClient(std::string address) : impl_(std::make_unique<Impl>(std::move(address))) {}
@@ -142,6 +145,7 @@ Result<RestResponse> RestClient::Send(const RestRequest& request, std::int64_t t
 }
 
 int RestClient::connection() const { return impl_->connection(); }
+std::uint64_t RestClient::lost_responses() const { return impl_->lost_responses(); }
 
 Result<RestResponse> RestClient::SendWithRetries(const RestRequest& request,
                                                  std::int64_t retry_for_ms) {

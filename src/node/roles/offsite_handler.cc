@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/api/admin_route.h"
 #include "base/status.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/parameter_reader.h"
@@ -32,8 +33,8 @@ OffsiteHandler::OffsiteHandler(const Parts& parts)
                 .endpoint = kOffsiteEndpoint}) {}
 
 void OffsiteHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
-  const bool is_report = request.path() == "/cluster/v1/offsite/store";
-  const bool is_known = is_report || request.path() == "/cluster/v1/offsite/waiver";
+  const bool is_report = request.path() == routes::kReportStore.path;
+  const bool is_known = is_report || request.path() == routes::kWaiveOffsite.path;
   if (!is_known || request.method() != HttpMethod::kPost) {
     return AuditedActions::Reject(*responder, MakeRouteError(is_known ? "POST" : ""));
   }

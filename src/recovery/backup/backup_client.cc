@@ -1,7 +1,6 @@
 #include "recovery/backup/backup_client.h"
 
 #include <fcntl.h>
-#include <rapidjson/document.h>
 
 #include <chrono>
 #include <expected>
@@ -12,29 +11,15 @@
 #include <utility>
 #include <vector>
 
-#include "base/clock.h"
 #include "base/crc32c.h"
+#include "base/logging.h"
 #include "base/os/posix_file.h"
-#include "base/time_units.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kTimeoutMs = 10'000;
-constexpr std::uint32_t kRecvWindowMs = 10'000;
-constexpr std::int64_t kRetryTimeoutNs = 30 * kNsPerSecond;
 constexpr auto kPause = std::chrono::milliseconds(100);
-constexpr const char* kBackupPath = "/cluster/v1/backup";
-constexpr const char* kDataPath = "/cluster/v1/backup/data";
-constexpr const char* kEndPath = "/cluster/v1/backup/end";
-
-// Extracts the reason from the node's error response.
-std::string ErrorMessage(const std::string& body) {
-  const rapidjson::Document document = ParseJson(body);
-  std::string text = JsonReader(document).Text("msg");
-  return text.empty() ? body : text;
-}
 
 Status CheckFreeSpace(const std::string& directory, std::int64_t needed_bytes) {
   constexpr std::int64_t kMebibyte = 1 << 20;
@@ -53,43 +38,30 @@ Status CheckFreeSpace(const std::string& directory, std::int64_t needed_bytes) {
 }  // namespace
 
 BackupClient::BackupClient(const std::string& address, Credentials credentials)
-    : address_(address), credentials_(std::move(credentials)), client_(address) {}
+    : address_(address),
+      client_({address}, std::move(credentials),
+              {.on_retry = [](const std::string& line) { LogWarning("backup", "{}", line); }}) {}
 
-Result<std::string> BackupClient::Request(RestMethod method, const std::string& path,
-                                          const RestParameters& parameters) {
-  const SystemClock clock;
-  const std::int64_t deadline_ns = clock.MonotonicNs() + kRetryTimeoutNs;
-  for (;;) {
-    // Sign each attempt again: the timestamp expires before the retries end.
-    auto response = client_.Send(MakeSignedRequest(method, path, parameters, credentials_,
-                                                   clock.WallNs() / kNsPerUs, kRecvWindowMs),
-                                 kTimeoutMs);
-    if (response && response->status == 200) {
-      return std::move(response->body);
-    }
-    if (response && response->IsDefinite()) {
-      return Error(StatusCode::kUnavailable, address_ + ": " + ErrorMessage(response->body));
-    }
-    if (clock.MonotonicNs() >= deadline_ns) {
-      return response
-                 ? Error(StatusCode::kUnavailable, address_ + ": " + ErrorMessage(response->body))
-                 : std::unexpected(response.error());
-    }
-    std::this_thread::sleep_for(kPause);
+Result<AdminResponse> BackupClient::Request(AdminRoute route, const RestParameters& parameters) {
+  auto response = client_.Send(route, parameters);
+  if (response && !response->ok()) {
+    const std::string_view reason = FindJsonString(response->json, "msg");
+    return Error(StatusCode::kUnavailable,
+                 address_ + ": " + std::string(reason.empty() ? response->body : reason));
   }
+  return response;
 }
 
 Result<BackupManifest> BackupClient::AwaitManifest() {
   for (;;) {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Request(RestMethod::kGet, kBackupPath, {}));
-    const rapidjson::Document document = ParseJson(response);
-    const std::string state = JsonReader(document).Text("state");
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Request(routes::kBackupState));
+    const std::string state = JsonReader(response.json).Text("state");
     if (state == "READY") {
-      return ParseBackupManifest(JsonReader(document).Text("manifest"));
+      return ParseBackupManifest(JsonReader(response.json).Text("manifest"));
     }
     if (state != "MAKING") {
-      return Error(StatusCode::kUnavailable,
-                   address_ + ": the node made no copy: " + JsonReader(document).Text("reason"));
+      return Error(StatusCode::kUnavailable, address_ + ": the node made no copy: " +
+                                                 JsonReader(response.json).Text("reason"));
     }
     std::this_thread::sleep_for(kPause);
   }
@@ -105,11 +77,11 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
     RestParameters parameters;
     parameters.Add("file", file.name);
     parameters.Add("offset", static_cast<std::uint64_t>(offset));
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, Request(RestMethod::kGet, kDataPath, parameters));
-    if (bytes.empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto data, Request(routes::kBackupData, parameters));
+    if (data.body.empty()) {
       return {StatusCode::kCorruption, address_ + ": " + file.name + " ends early"};
     }
-    const auto part = std::as_bytes(std::span(bytes));
+    const auto part = std::as_bytes(std::span(data.body));
     LOCKSTEP_RETURN_IF_ERROR(WriteAt(written.get(), path, part, offset));
     checksum = Crc32c(part, checksum);
     offset += static_cast<std::int64_t>(part.size());
@@ -123,7 +95,7 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
 
 Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const Progress& progress,
                                            std::string_view skipped_prefix) {
-  if (const auto started = Request(RestMethod::kPost, kBackupPath, {}); !started) {
+  if (const auto started = Request(routes::kBeginBackup); !started) {
     return std::unexpected(started.error());
   }
   auto manifest = AwaitManifest();
@@ -147,7 +119,7 @@ Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const P
     }
   }
   // Ignore errors: the node deletes its copy anyway after a period without requests.
-  [[maybe_unused]] const auto ended = Request(RestMethod::kPost, kEndPath, {});
+  [[maybe_unused]] const auto ended = Request(routes::kEndBackup);
   return manifest;
 }
 

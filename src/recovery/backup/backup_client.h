@@ -1,7 +1,7 @@
 // Requests a backup from a running node and downloads it over the node's HTTP port.
 //
-// The node keeps serving meanwhile. A failed request is retried for 30 s. After that the download
-// fails and leaves `directory` without a manifest, so it does not count as a backup.
+// The node keeps serving meanwhile. If AdminClient gives up on a request, the download fails and
+// leaves `directory` without a manifest, so it does not count as a backup.
 // Threads: not thread-safe.
 #pragma once
 
@@ -10,9 +10,11 @@
 #include <string>
 #include <string_view>
 
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "base/status.h"
 #include "client/credentials.h"
-#include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "recovery/backup/backup_manifest.h"
 
@@ -27,21 +29,20 @@ class BackupClient {
 
   // Downloads into `directory`, which must exist and be empty, and verifies each file. Returns the
   // manifest but does not write it. Leaves out the files whose names start with `skipped_prefix`.
-  // Errors: any RestClient error; kUnavailable with the node's reason if it rejects the request;
+  // Errors: any AdminClient error; kUnavailable with the node's reason if it rejects the request;
   // kCorruption on a checksum mismatch; kIoError, before downloading, if disk space is short.
   [[nodiscard]] Result<BackupManifest> Fetch(const std::string& directory, const Progress& progress,
                                              std::string_view skipped_prefix = {});
 
  private:
-  [[nodiscard]] Result<std::string> Request(RestMethod method, const std::string& path,
-                                            const RestParameters& parameters);
+  [[nodiscard]] Result<AdminResponse> Request(AdminRoute route,
+                                              const RestParameters& parameters = {});
   [[nodiscard]] Result<BackupManifest> AwaitManifest();
   [[nodiscard]] Status FetchFile(const std::string& directory, const BackupFile& file,
                                  const std::function<void(std::int64_t)>& on_bytes);
 
   const std::string address_;
-  const Credentials credentials_;
-  RestClient client_;
+  AdminClient client_;
 };
 
 }  // namespace lockstep

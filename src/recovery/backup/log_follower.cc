@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_route.h"
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
@@ -80,7 +81,7 @@ Result<LogChunk> LogFollower::ReadFrom(std::size_t member, std::int64_t from, Lo
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto response,
       clients_[member]->Send(
-          MakeSignedRequest(RestMethod::kGet, "/cluster/v1/log", parameters, credentials_,
+          MakeSignedRequest(routes::kLog.method, routes::kLog.path, parameters, credentials_,
                             SystemClock().WallNs() / kNsPerUs, kSignatureWindowMs),
           kReadTimeoutMs));
   if (response.status != 200 || response.body.empty()) {

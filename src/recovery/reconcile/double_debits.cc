@@ -6,11 +6,12 @@
 #include <cstdint>
 #include <string_view>
 
+#include "admin/api/admin_endpoint.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
 #include "lockstep_sbe/PaymentState.h"
-#include "net/http_request.h"
 #include "protocol/text/json_reader.h"
+#include "recovery/reconcile/timeline_client.h"
 
 namespace lockstep {
 namespace {
@@ -45,8 +46,8 @@ Result<std::string> FindManualDebit(const ClusterCall& call, const std::string& 
     if (!next.empty()) {
       parameters.Add("after", next);
     }
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto body,
-                              call(cluster, HttpMethod::kGet, "/admin/v1/ledger", parameters));
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto body, TimelineClient(call).Call(cluster, AdminEndpointId::kLedger, parameters));
     auto debit = ReadJson<std::string>(body, "the ledger", read);
     if (!debit || !debit->empty() || next.empty()) {
       return debit;

@@ -8,15 +8,14 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
 #include "base/time_units.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
-
-constexpr std::string_view kUnknownAddressCode = "-9023";
-constexpr std::string_view kTooOldCode = "-9015";
 
 Result<TimelineRequest> PayoutOf(const ClusterFacts& cluster,
                                  const CustodyRecord::Withdrawal& paid) {
@@ -92,45 +91,46 @@ RestParameters DepositParameters(const CustodyRecord::Deposit& deposit) {
   return parameters;
 }
 
-const char* RouteOf(const CustodyRecord::Deposit& deposit) {
-  return deposit.is_reversed ? "deposit/reverse" : "deposit";
+AdminEndpointId RowOf(const CustodyRecord::Deposit& deposit) {
+  return deposit.is_reversed ? AdminEndpointId::kReverseDeposit : AdminEndpointId::kCreditDeposit;
 }
 
-Status ReportByAddress(const TimelineClient& client, const std::string& cluster,
-                       const CustodyRecord::Deposit& deposit) {
+AdminStatus ReportByAddress(const TimelineClient& client, const std::string& cluster,
+                            const CustodyRecord::Deposit& deposit) {
   RestParameters parameters = DepositParameters(deposit);
   parameters.Add("address", deposit.address);
   if (!deposit.tag.empty()) {
     parameters.Add("addressTag", deposit.tag);
   }
-  return client.PostToCustody(cluster, RouteOf(deposit), parameters);
+  return client.Execute(cluster, RowOf(deposit), parameters);
 }
 
 // By its address if possible, because the connector repeats it in that form.
-Status RepairDeposit(const TimelineClient& client, const std::string& cluster,
-                     const CustodyRecord::Deposit& deposit) {
+AdminStatus RepairDeposit(const TimelineClient& client, const std::string& cluster,
+                          const CustodyRecord::Deposit& deposit) {
   if (!deposit.address.empty()) {
-    Status status = ReportByAddress(client, cluster, deposit);
-    if (status.code() != StatusCode::kInvalidArgument || deposit.account == 0) {
+    AdminStatus status = ReportByAddress(client, cluster, deposit);
+    if (status.code() != StatusCode::kInvalidArgument || status.NeedsSecondOperator() ||
+        deposit.account == 0) {
       return status;
     }
   }
-  return client.PostToCustody(cluster, RouteOf(deposit),
-                              DepositParameters(deposit).Add("accountId", deposit.account));
+  return client.Execute(cluster, RowOf(deposit),
+                        DepositParameters(deposit).Add("accountId", deposit.account));
 }
 
-// Returns the cluster's refusal, which it also adds to `unrepaired`; empty: there was none.
-Result<std::string> TryRepair(const TimelineClient& client, const ClusterFacts& cluster,
-                              const CustodyRecord::Deposit& deposit,
-                              std::vector<std::string>& unrepaired) {
-  const Status status = RepairDeposit(client, cluster.name, deposit);
+// Returns the code of the cluster's refusal, which it also adds to `unrepaired`; 0: there was none.
+Result<std::int64_t> TryRepair(const TimelineClient& client, const ClusterFacts& cluster,
+                               const CustodyRecord::Deposit& deposit,
+                               std::vector<std::string>& unrepaired) {
+  const AdminStatus status = RepairDeposit(client, cluster.name, deposit);
   if (status.code() == StatusCode::kInvalidArgument) {
     unrepaired.push_back(fmt::format("deposit {} of {} {}: {}", deposit.id, deposit.amount,
                                      deposit.asset, status.message()));
   } else if (!status.ok()) {
     return std::unexpected(status);
   }
-  return status.message();
+  return status.api_code();
 }
 
 }  // namespace
@@ -170,11 +170,11 @@ Result<bool> CreditUntilLostAddress(const TimelineClient& client, const ClusterF
     if (deposit.address.empty() || deposit.account == 0) {
       continue;
     }
-    const Status status = ReportByAddress(client, cluster.name, deposit);
+    const AdminStatus status = ReportByAddress(client, cluster.name, deposit);
     if (!status.ok() && status.code() != StatusCode::kInvalidArgument) {
       return Error(status.code(), status.message());
     }
-    if (status.message().contains(kUnknownAddressCode)) {
+    if (status.api_code() == admin_code::kUnknownAddress) {
       return true;
     }
   }
@@ -187,7 +187,7 @@ Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
   for (const CustodyRecord::Deposit& deposit : comparison.deposits) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto refusal, TryRepair(client, cluster, deposit, unrepaired));
     // The books include a deposit whose time lies before a cutoff or an expired receipt.
-    if (deposit.time_ms == 0 || !refusal.contains(kTooOldCode)) {
+    if (deposit.time_ms == 0 || refusal != admin_code::kTooOld) {
       tried.push_back(deposit);
     }
   }
@@ -201,8 +201,8 @@ Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
   }
   for (const auto& [id, transaction] : comparison.parked) {
     if (!transaction.empty()) {
-      LOCKSTEP_RETURN_IF_ERROR(client.PostToCustody(cluster.name, "withdrawal/confirm",
-                                                    ParkedClaim(id).Add("txId", transaction)));
+      LOCKSTEP_RETURN_IF_ERROR(client.Execute(cluster.name, AdminEndpointId::kConfirmWithdrawal,
+                                              ParkedClaim(id).Add("txId", transaction)));
     }
   }
   return Status::Ok();
@@ -223,7 +223,7 @@ Status RefundUnpaid(const TimelineClient& client, const ClusterFacts& cluster,
   for (const auto& [id, transaction] : comparison.parked) {
     if (transaction.empty()) {
       LOCKSTEP_RETURN_IF_ERROR(
-          client.PostToCustody(cluster.name, "withdrawal/release", ParkedClaim(id)));
+          client.Execute(cluster.name, AdminEndpointId::kReleaseWithdrawal, ParkedClaim(id)));
     }
   }
   return Status::Ok();

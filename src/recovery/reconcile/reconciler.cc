@@ -7,6 +7,8 @@
 #include <map>
 #include <utility>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/rules.h"
 #include "recovery/reconcile/double_debits.h"
@@ -21,7 +23,6 @@ namespace {
 constexpr int kMaxRepairRounds = 8;
 // Enough to drop the largest possible book.
 constexpr int kMaxDisownSteps = 100'000;
-constexpr std::string_view kSecondOperatorCode = "-9022";
 
 class MoneyReconciler {
  public:
@@ -129,13 +130,13 @@ class MoneyReconciler {
     return shortfalls;
   }
 
-  [[nodiscard]] Status SendToAll(const TimelineRequest& step) const {
+  Status SendToAll(const TimelineRequest& step) {
     for (const ClusterFacts& cluster : facts_) {
       if (cluster.rules >= kRulesOfTimelines) {
-        LOCKSTEP_RETURN_IF_ERROR(client_.Send(cluster, step));
+        LOCKSTEP_RETURN_IF_ERROR(SendOrPropose(cluster, step));
       }
     }
-    return Status::Ok();
+    return StopAtProposals();
   }
 
   Status Apply() {
@@ -162,6 +163,15 @@ class MoneyReconciler {
       LOCKSTEP_RETURN_IF_ERROR(RefundUnpaid(client_, Custodian(), payments_));
     }
     LOCKSTEP_RETURN_IF_ERROR(Collect());
+    Status status = Reopen(timelines);
+    if (status.code() == StatusCode::kInvalidArgument) {
+      // Every run collects. Without these proposals, the next operator would get no further.
+      static_cast<void>(Collect());
+    }
+    return status;
+  }
+
+  Status Reopen(const std::vector<std::uint64_t>& timelines) {
     LOCKSTEP_RETURN_IF_ERROR(RejectWithdrawalsOfDebtors());
     if (timelines != Timelines()) {
       return {StatusCode::kUnavailable, "a cluster has gone back again: repeat the command"};
@@ -225,23 +235,34 @@ class MoneyReconciler {
         Named(owner).state.money_waits != 0) {
       return Status::Ok();
     }
-    const auto state = call_(owner, HttpMethod::kGet, "/admin/v1/moves",
-                             RestParameters().Add("symbolId", std::uint64_t{step.symbol}));
-    return state ? Status::Ok() : state.error();
+    return client_.Execute(owner, AdminEndpointId::kMigrations,
+                           RestParameters().Add("symbolId", std::uint64_t{step.symbol}));
   }
 
-  // Goes on past a booking that needs a second operator, so that one run proposes them all.
-  Status SendOrPropose(const ClusterFacts& cluster, const TimelineRequest& step) {
-    std::int64_t remaining = 1;  // only DISOWN leaves any
-    for (int i = 0; remaining != 0 && i < kMaxDisownSteps; ++i) {
-      const Status status = client_.Send(cluster, step, &remaining);
-      if (status.message().contains(kSecondOperatorCode)) {
-        ++proposals_;
-        break;
-      }
-      LOCKSTEP_RETURN_IF_ERROR(status);
+  // Goes on past a step that needs a second operator, so that one run proposes them all. `result`
+  // is then 0.
+  Status SendOrPropose(const ClusterFacts& cluster, const TimelineRequest& step,
+                       std::int64_t* result = nullptr) {
+    AdminStatus status = client_.Send(cluster, step, result);
+    if (!status.NeedsSecondOperator()) {
+      return status;
+    }
+    ++proposals_;
+    if (result != nullptr) {
+      *result = 0;
     }
     return Status::Ok();
+  }
+
+  [[nodiscard]] Status StopAtProposals() const {
+    return proposals_ == 0
+               ? Status::Ok()
+               : Status(
+                     StatusCode::kInvalidArgument,
+                     fmt::format("a second operator must run the same command, today or tomorrow "
+                                 "(UTC), to approve {} of the repairs. Take turns until it "
+                                 "succeeds, or add --second-keys",
+                                 proposals_));
   }
 
   Status RepairClusters() {
@@ -256,20 +277,17 @@ class MoneyReconciler {
       }
       for (const auto& [cluster, step] : comparison_.repairs) {
         LOCKSTEP_RETURN_IF_ERROR(ConfirmOwner(cluster, step));
-        LOCKSTEP_RETURN_IF_ERROR(SendOrPropose(Named(cluster), step));
+        std::int64_t remaining = 1;  // only DISOWN leaves any
+        for (int i = 0; remaining != 0 && i < kMaxDisownSteps; ++i) {
+          LOCKSTEP_RETURN_IF_ERROR(SendOrPropose(Named(cluster), step, &remaining));
+        }
       }
       if (proposals_ != 0) {
         break;
       }
       LOCKSTEP_RETURN_IF_ERROR(Read());
     }
-    if (proposals_ != 0) {
-      return {StatusCode::kInvalidArgument,
-              fmt::format("a second operator must run the same command, today or tomorrow (UTC), "
-                          "to approve {} of the repairs",
-                          proposals_)};
-    }
-    return Status::Ok();
+    return StopAtProposals();
   }
 
   // Takes each shortfall from the account's funds on its cluster, and then on the others.
@@ -313,7 +331,7 @@ class MoneyReconciler {
         step.peer = std::string_view(creditor);
         step.number = last_sent + 1;
       }
-      LOCKSTEP_RETURN_IF_ERROR(client_.Send(cluster, step, &taken));
+      LOCKSTEP_RETURN_IF_ERROR(SendOrPropose(cluster, step, &taken));
       last_sent += taken != 0 ? 1 : 0;
     }
     return Status::Ok();
@@ -328,8 +346,9 @@ class MoneyReconciler {
       };
       if (fact.kind == sbe::TimelineRowKind::WITHDRAWAL &&
           fact.state != sbe::PaymentState::CLAIMED && std::ranges::any_of(shortfalls, is_owed)) {
-        LOCKSTEP_RETURN_IF_ERROR(client_.PostToCustody(Custodian().name, "withdrawal/reject",
-                                                       RestParameters().Add("id", fact.number)));
+        LOCKSTEP_RETURN_IF_ERROR(client_.Execute(Custodian().name,
+                                                 AdminEndpointId::kRejectWithdrawal,
+                                                 RestParameters().Add("id", fact.number)));
         has_rejected = true;
       }
     }

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/admin_response.h"
 #include "base/status.h"
 #include "client/rest/rest_request.h"
 #include "net/http_request.h"
@@ -49,8 +50,8 @@ struct CustodyRecord {
 
 // Returns the body of a successful admin request. kInvalidArgument: the cluster has refused it.
 using ClusterCall =
-    std::function<Result<std::string>(const std::string& cluster, HttpMethod method,
-                                      std::string_view path, RestParameters parameters)>;
+    std::function<AdminResult<std::string>(const std::string& cluster, HttpMethod method,
+                                           std::string_view path, RestParameters parameters)>;
 
 struct MoneyOptions {
   std::vector<std::string> clusters{};

@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "admin/api/admin_response.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/ImportChunk.h"
 #include "lockstep_sbe/MoveReport.h"
@@ -124,13 +125,26 @@ class ReconcilerTest : public ::testing::Test {
     options_.apply = apply;
     return ReconcileMoney(
         [&](const std::string& name, HttpMethod method, std::string_view path,
-            const RestParameters& parameters) -> Result<std::string> {
+            const RestParameters& parameters) -> AdminResult<std::string> {
           if (method != HttpMethod::kGet && --max_steps < 0) {
             return Error(StatusCode::kIoError, "a crash");
+          }
+          if (method != HttpMethod::kGet && !IsApproved(name, path, parameters.text())) {
+            return std::unexpected(AdminStatus(Status(StatusCode::kInvalidArgument, "wait"),
+                                               admin_code::kNeedsSecondOperator));
           }
           return clusters_.at(name).Serve(method == HttpMethod::kGet, path, parameters.text());
         },
         options_);
+  }
+  // With separate duties, all but a step that stops money waits for another operator, each time.
+  bool IsApproved(const std::string& cluster, std::string_view path, const std::string& query) {
+    if (operator_ == 0 || query.starts_with("step=HOLD") || query.starts_with("step=BEGIN")) {
+      return true;
+    }
+    int& proposer = proposers_[fmt::format("{} {} {}", cluster, path, query)];
+    proposer = proposer != 0 && proposer != operator_ ? 0 : operator_;
+    return proposer == 0;
   }
   MoneyReport Reconcile(bool apply = true) {
     const auto report = TryReconcile(apply);
@@ -156,6 +170,8 @@ class ReconcilerTest : public ::testing::Test {
   std::map<std::string, LossyCluster> clusters_;
   MoneyOptions options_{.clusters = {"A", "B", "C"}};
   std::uint64_t migrations_ = 0;
+  int operator_ = 0;  // who runs the command; 0: duties are not separate
+  std::map<std::string, int> proposers_;
 };
 
 TEST_F(ReconcilerTest, ATimelineClosesMarketsStopsMoneyAndNeverRepeatsAnId) {
@@ -678,6 +694,26 @@ TEST_F(ReconcilerTest, AnyLossesLeaveAllFundsAndOneOwner) {
     Open();
     PlayRandomly(seed, seed % 2 == 0);
     ExpectAllFunds(Reconcile(), seed % 2 == 0);
+  }
+}
+
+TEST_F(ReconcilerTest, TwoOperatorsWhoTakeTurnsRepairAnyLosses) {
+  for (unsigned seed = 0; seed < 100 && !HasFailure(); ++seed) {
+    SCOPED_TRACE(seed);
+    Open();
+    proposers_.clear();
+    PlayRandomly(seed, seed % 2 == 0);
+    operator_ = 1;
+    auto report = TryReconcile(true);
+    for (int turn = 1; !report; ++turn) {
+      ASSERT_THAT(report.error().message(),
+                  HasSubstr("a second operator must run the same command"));
+      ASSERT_LT(turn, 30);
+      operator_ = 1 + turn % 2;
+      report = TryReconcile(true);
+    }
+    operator_ = 0;
+    ExpectAllFunds(*report, seed % 2 == 0);
   }
 }
 

@@ -12,8 +12,8 @@ namespace lockstep {
 Result<ClusterFacts> TimelineClient::Read(const std::string& cluster) const {
   ClusterFacts facts{.name = cluster};
   do {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto page, call_(cluster, HttpMethod::kGet, kTimelinePath,
-                                                     RestParameters().Add("after", facts.next)));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page, Call(cluster, AdminEndpointId::kTimeline,
+                                                    RestParameters().Add("after", facts.next)));
     LOCKSTEP_RETURN_IF_ERROR(AddTimelinePage(page, facts));
   } while (facts.next != 0);
   return facts;
@@ -29,8 +29,8 @@ Result<std::vector<TimelineFact>> TimelineClient::Receipts(const std::string& cl
          ids.subspan(first, std::min(kMaxReceiptsPerRequest, ids.size() - first))) {
       batch.append(batch.empty() ? "" : ",").append(id);
     }
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto page, call_(cluster, HttpMethod::kGet, kTimelinePath,
-                                                     RestParameters().Add(list, batch)));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page, Call(cluster, AdminEndpointId::kTimeline,
+                                                    RestParameters().Add(list, batch)));
     LOCKSTEP_RETURN_IF_ERROR(AddTimelinePage(page, facts));
   }
   if (facts.rows.size() != ids.size()) {
@@ -39,8 +39,8 @@ Result<std::vector<TimelineFact>> TimelineClient::Receipts(const std::string& cl
   return std::move(facts.rows);
 }
 
-Status TimelineClient::Send(const ClusterFacts& cluster, const TimelineRequest& step,
-                            std::int64_t* result) const {
+AdminStatus TimelineClient::Send(const ClusterFacts& cluster, const TimelineRequest& step,
+                                 std::int64_t* result) const {
   if (cluster.rules < kRulesOfTimelines) {
     return {StatusCode::kInvalidArgument,
             "cluster " + cluster.name +
@@ -68,18 +68,22 @@ Status TimelineClient::Send(const ClusterFacts& cluster, const TimelineRequest& 
       parameters.Add(name, "true");
     }
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto body, call_(cluster.name, HttpMethod::kPost, kTimelinePath,
-                                                   std::move(parameters)));
-  if (result != nullptr) {
-    *result = JsonReader(ParseJson(body)).Number("result");
+  const auto body = Call(cluster.name, AdminEndpointId::kTimelineStep, parameters);
+  if (body && result != nullptr) {
+    *result = JsonReader(ParseJson(*body)).Number("result");
   }
-  return Status::Ok();
+  return body ? AdminStatus() : body.error();
 }
 
-Status TimelineClient::PostToCustody(const std::string& cluster, const std::string& route,
-                                     const RestParameters& parameters) const {
-  const auto body = call_(cluster, HttpMethod::kPost, "/admin/v1/custody/" + route, parameters);
-  return body ? Status::Ok() : body.error();
+AdminResult<std::string> TimelineClient::Call(const std::string& cluster, AdminEndpointId row,
+                                              const RestParameters& parameters) const {
+  return call_(cluster, EndpointOf(row).method, EndpointOf(row).path, parameters);
+}
+
+AdminStatus TimelineClient::Execute(const std::string& cluster, AdminEndpointId row,
+                                    const RestParameters& parameters) const {
+  const auto body = Call(cluster, row, parameters);
+  return body ? AdminStatus() : body.error();
 }
 
 }  // namespace lockstep

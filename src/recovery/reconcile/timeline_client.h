@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
 #include "admin/api/cluster_facts.h"
 #include "base/status.h"
 #include "client/rest/rest_request.h"
@@ -28,11 +30,13 @@ class TimelineClient {
                                                            std::string_view list,
                                                            std::span<const std::string> ids) const;
   // Sends a step on the timeline of these facts. kInvalidArgument if their rules are too old.
-  [[nodiscard]] Status Send(const ClusterFacts& cluster, const TimelineRequest& step,
-                            std::int64_t* result = nullptr) const;
-  // `route` follows /admin/v1/custody/.
-  [[nodiscard]] Status PostToCustody(const std::string& cluster, const std::string& route,
-                                     const RestParameters& parameters) const;
+  [[nodiscard]] AdminStatus Send(const ClusterFacts& cluster, const TimelineRequest& step,
+                                 std::int64_t* result = nullptr) const;
+  [[nodiscard]] AdminResult<std::string> Call(const std::string& cluster, AdminEndpointId row,
+                                              const RestParameters& parameters) const;
+  // For a request whose response is not needed.
+  [[nodiscard]] AdminStatus Execute(const std::string& cluster, AdminEndpointId row,
+                                    const RestParameters& parameters) const;
 
  private:
   const ClusterCall& call_;

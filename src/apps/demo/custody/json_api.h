@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/api/admin_endpoint.h"
 #include "base/status.h"
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
@@ -37,6 +38,11 @@ class JsonApi {
       return {StatusCode::kUnavailable, std::string(path) + ": " + received.body};
     }
     return Status::Ok();
+  }
+
+  [[nodiscard]] Status Call(AdminEndpointId row, RestParameters parameters,
+                            rapidjson::Document* response = nullptr) {
+    return Call(EndpointOf(row).method, EndpointOf(row).path, std::move(parameters), response);
   }
 
   // From now on each request carries the newest log point, beginning with this one or none.

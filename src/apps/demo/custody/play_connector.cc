@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <rapidjson/document.h>
 
+#include "admin/api/admin_endpoint.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
@@ -12,8 +13,6 @@ namespace {
 
 constexpr std::int64_t kSpareAddresses = 20;
 constexpr std::int64_t kRetryPaymentNs = 10 * kNsPerSecond;
-
-std::string CustodyPath(std::string_view name) { return "/admin/v1/custody/" + std::string(name); }
 
 }  // namespace
 
@@ -35,7 +34,7 @@ Status PlayConnector::RunRound() {
 
 Status PlayConnector::SupplyAddresses() {
   rapidjson::Document all_terms;
-  LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kGet, CustodyPath("terms"), {}, &all_terms));
+  LOCKSTEP_RETURN_IF_ERROR(api_.Call(AdminEndpointId::kCustodyTerms, {}, &all_terms));
   std::int64_t unused = kSpareAddresses;
   JsonReader(all_terms).ForEachOf(&all_terms, "terms", [&](JsonReader& terms) {
     if (terms.Text("network") == kPlayNetwork) {
@@ -45,7 +44,7 @@ Status PlayConnector::SupplyAddresses() {
   for (; unused < kSpareAddresses; ++unused) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto address, chain_.NewAddress());
     LOCKSTEP_RETURN_IF_ERROR(
-        api_.Call(RestMethod::kPost, CustodyPath("deposit-address"),
+        api_.Call(AdminEndpointId::kAddDepositAddress,
                   RestParameters().Add("network", kPlayNetwork).Add("address", address)));
   }
   return Status::Ok();
@@ -53,7 +52,7 @@ Status PlayConnector::SupplyAddresses() {
 
 Status PlayConnector::ReportDeposit(PlayTransfer deposit) {
   rapidjson::Document credit;
-  LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("deposit"),
+  LOCKSTEP_RETURN_IF_ERROR(api_.Call(AdminEndpointId::kCreditDeposit,
                                      RestParameters()
                                          .Add("externalId", deposit.id)
                                          .Add("network", kPlayNetwork)
@@ -78,7 +77,7 @@ Status PlayConnector::PayWithdrawals(std::string_view state) {
       query.Add("from", next);
     }
     rapidjson::Document page;
-    LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kGet, CustodyPath("withdrawals"), query, &page));
+    LOCKSTEP_RETURN_IF_ERROR(api_.Call(AdminEndpointId::kWithdrawals, query, &page));
     const rapidjson::Value* const rows = FindJsonMember(page, "withdrawals");
     if (rows == nullptr || !rows->IsArray()) {
       return {StatusCode::kCorruption, "the response lists no withdrawals"};
@@ -107,20 +106,19 @@ Status PlayConnector::Pay(const PlayTransfer& withdrawal, bool is_claimed) {
       RestParameters().Add("id", withdrawal.id).Add("claimant", chain_.claimant());
   // The customer may have cancelled since the list was read. Only a claim permits a payment.
   if (!is_claimed) {
-    LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("withdrawal/claim"), claim));
+    LOCKSTEP_RETURN_IF_ERROR(api_.Call(AdminEndpointId::kClaimWithdrawal, claim));
   }
   LOCKSTEP_RETURN_IF_ERROR(chain_.NotePayment(withdrawal, api_.point()));
   // After a crash from here on, the withdrawal is CLAIMED, and the wallet repeats its result.
   LOCKSTEP_ASSIGN_OR_RETURN(const auto transaction, chain_.PayOnce(withdrawal));
   if (!transaction) {
-    LOCKSTEP_RETURN_IF_ERROR(
-        api_.Call(RestMethod::kPost, CustodyPath("withdrawal/release"), claim));
+    LOCKSTEP_RETURN_IF_ERROR(api_.Call(AdminEndpointId::kReleaseWithdrawal, claim));
     fmt::print("withdrawal {} released: the wallet cannot pay to {}\n", withdrawal.id,
                withdrawal.address);
     return Status::Ok();
   }
-  LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("withdrawal/confirm"),
-                                     claim.Add("txId", *transaction)));
+  LOCKSTEP_RETURN_IF_ERROR(
+      api_.Call(AdminEndpointId::kConfirmWithdrawal, claim.Add("txId", *transaction)));
   fmt::print("withdrawal {} paid: {} {}\n", withdrawal.id, withdrawal.amount, withdrawal.asset);
   return Status::Ok();
 }

@@ -6,6 +6,7 @@
 #include <array>
 #include <string>
 
+#include "admin/api/admin_endpoint.h"
 #include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
 
@@ -25,7 +26,7 @@ constexpr std::array<PlayTerms, 3> kPlayTerms = {
 Status SetPlayTerms(JsonApi& admin, std::string_view asset) {
   const auto* const listed = std::ranges::find(kPlayTerms, asset, &PlayTerms::asset);
   const PlayTerms terms = listed == kPlayTerms.end() ? PlayTerms{asset} : *listed;
-  return admin.Call(RestMethod::kPut, "/admin/v1/custody/terms",
+  return admin.Call(AdminEndpointId::kSetCustodyTerms,
                     RestParameters()
                         .Add("asset", asset)
                         .Add("network", kPlayNetwork)
@@ -38,7 +39,7 @@ Status SetPlayTerms(JsonApi& admin, std::string_view asset) {
 // The development accounts start with funds that nobody deposited, so the wallet must back them.
 Status FundPlayReserve(JsonApi& admin, PlayChain& chain) {
   rapidjson::Document balance;
-  LOCKSTEP_RETURN_IF_ERROR(admin.Call(RestMethod::kGet, "/admin/v1/trial-balance", {}, &balance));
+  LOCKSTEP_RETURN_IF_ERROR(admin.Call(AdminEndpointId::kTrialBalance, {}, &balance));
   Status status;
   JsonReader(balance).ForEach("rows", [&](JsonReader& row) {
     const std::string closing = row.Text("closing");
@@ -64,7 +65,7 @@ Status SetUpPlayNetwork(JsonApi& admin, JsonApi& customer, PlayChain& chain) {
   }
   rapidjson::Document account;
   LOCKSTEP_RETURN_IF_ERROR(customer.Call(RestMethod::kGet, "/api/v3/account", {}, &account));
-  LOCKSTEP_RETURN_IF_ERROR(admin.Call(RestMethod::kPost, "/admin/v1/custody/withdrawal-address",
+  LOCKSTEP_RETURN_IF_ERROR(admin.Call(AdminEndpointId::kAllowAddress,
                                       RestParameters()
                                           .Add("accountId", JsonMemberText(account, "uid"))
                                           .Add("network", kPlayNetwork)

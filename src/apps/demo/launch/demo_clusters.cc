@@ -13,12 +13,16 @@
 #include <span>
 #include <system_error>
 
+#include "admin/api/admin_client.h"
+#include "admin/api/admin_response.h"
+#include "admin/api/admin_route.h"
 #include "apps/demo/launch/demo_perpetual.h"
 #include "apps/demo/launch/demo_ports.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "protocol/text/json_reader.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {
@@ -170,21 +174,25 @@ Status DemoClusters::StartCoordinator() {
       "coordinator",
       {"coordinator", "--data", directory_ + "/coordinator", "--keys", keys_directory(), "--listen",
        coordinator(), "--auth", auth(), "--feed-secret", directory_ + "/feed-secret"}));
-  const auto admin = [this](const DemoCommand& words) {
-    return processes_.Run(DemoAdminCommand(coordinator(), keys_directory(), words));
+  AdminClient admin = DemoAdminClient(coordinator(), keys_directory());
+  const auto send = [&](AdminRoute route, std::string_view cluster, RestParameters parameters) {
+    return StatusOfResponse(admin.Send(route, parameters.Add("cluster", cluster)));
   };
   for (const std::string_view cluster : kDemoClusterNames) {
-    DemoCommand words = {"cluster", "set", std::string(cluster)};
+    std::vector<PartitionNode> nodes;
     for (int member = 0; member < nodes_; ++member) {
       const int port = FirstPortOf(cluster, member);
-      words.push_back(LoopbackAddress(port) + "/" + LoopbackAddress(port + 1));
+      nodes.push_back(NodeAt(member, LoopbackAddress(port), LoopbackAddress(port + 1), false));
     }
-    LOCKSTEP_RETURN_IF_ERROR(admin(words));
+    LOCKSTEP_RETURN_IF_ERROR(
+        send(routes::kSetCluster, cluster, RestParameters().Add("nodes", ToJson(nodes))));
   }
-  LOCKSTEP_RETURN_IF_ERROR(admin({"cluster", "custody", "A"}));
-  LOCKSTEP_RETURN_IF_ERROR(admin({"symbol", "place", "BTCUSDT", "--id=1", "--cluster=A"}));
-  LOCKSTEP_RETURN_IF_ERROR(admin({"symbol", "place", "ETHUSDT", "--id=2", "--cluster=B"}));
-  return ListDemoPerpetual(processes_, coordinator(), keys_directory(), {"--id=3", "--cluster=C"});
+  LOCKSTEP_RETURN_IF_ERROR(send(routes::kSetCustodyCluster, "A", {}));
+  LOCKSTEP_RETURN_IF_ERROR(send(routes::kPlaceSymbol, "A",
+                                RestParameters().Add("symbol", "BTCUSDT").Add("symbolId", "1")));
+  LOCKSTEP_RETURN_IF_ERROR(send(routes::kPlaceSymbol, "B",
+                                RestParameters().Add("symbol", "ETHUSDT").Add("symbolId", "2")));
+  return ListDemoPerpetual(admin, RestParameters().Add("symbolId", "3").Add("cluster", "C"));
 }
 
 Status DemoClusters::StartEdge() {
@@ -192,13 +200,17 @@ Status DemoClusters::StartEdge() {
       processes_.StartAndAwait("edge", {"edge", "--coordinator", coordinator(), "--listen", edge(),
                                         "--map", directory_ + "/edge-map", "--auth", auth()}));
   return processes_.Await("the edge to serve both spot symbols", [this] {
-    const std::string tickers = FetchBody(edge(), "/api/v3/ticker/price");
-    return tickers.contains("\"BTCUSDT\"") && tickers.contains("\"ETHUSDT\"");
+    const rapidjson::Document tickers = ParseJson(FetchBody(edge(), "/api/v3/ticker/price"));
+    int served = 0;
+    JsonReader(tickers).ForEachOf(&tickers, "tickers", [&](JsonReader& ticker) {
+      served += ticker.Text("symbol") == "BTCUSDT" || ticker.Text("symbol") == "ETHUSDT" ? 1 : 0;
+    });
+    return served == 2;
   });
 }
 
 Result<PartitionMap> DemoClusters::FetchMap() const {
-  return ParsePartitionMap(FetchBody(coordinator(), "/coordinator/v1/map"));
+  return ParsePartitionMap(FetchBody(coordinator(), routes::kMap.path));
 }
 
 std::optional<int> DemoClusters::SettledLeader(std::string_view cluster) const {

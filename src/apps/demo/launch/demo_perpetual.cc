@@ -2,34 +2,30 @@
 
 #include <fmt/format.h>
 
+#include "admin/api/admin_endpoint.h"
+#include "admin/api/admin_response.h"
+#include "client/credentials.h"
+
 namespace lockstep {
 
-DemoCommand DemoAdminCommand(const std::string& http_address, const std::string& keys_directory,
-                             const DemoCommand& words) {
-  DemoCommand command = {"admin", "--http", http_address, "--keys",
-                         keys_directory + "/dev-keys.json"};
-  command.insert(command.end(), words.begin(), words.end());
-  return command;
+AdminClient DemoAdminClient(const std::string& http_address, const std::string& keys_directory) {
+  const auto keys = ReadKeysFile(keys_directory + "/dev-keys.json");
+  return {{http_address},
+          keys ? Result<Credentials>(keys->admin) : std::unexpected(keys.error()),
+          {.on_retry = [](const std::string&) {}}};  // the demo's screen shows only a final failure
 }
 
-Status ListDemoPerpetual(DemoProcesses& processes, const std::string& http_address,
-                         const std::string& keys_directory, const DemoCommand& placement) {
-  DemoCommand create = {"symbol",
-                        "create",
-                        "BTCUSDT.P",
-                        "--base=BTC",
-                        "--quote=USDT",
-                        "--price-scale=2",
-                        "--quantity-scale=3",
-                        "--maker-fee=0.0002",
-                        "--taker-fee=0.0005"};
-  create.insert(create.end(), placement.begin(), placement.end());
-  LOCKSTEP_RETURN_IF_ERROR(processes.Run(DemoAdminCommand(http_address, keys_directory, create)));
+Status ListDemoPerpetual(AdminClient& admin, RestParameters placement) {
+  placement.Add("symbol", "BTCUSDT.P").Add("baseAsset", "BTC").Add("quoteAsset", "USDT");
+  placement.Add("priceScale", "2").Add("quantityScale", "3");
+  placement.Add("makerFee", "0.0002").Add("takerFee", "0.0005");
+  LOCKSTEP_RETURN_IF_ERROR(StatusOfResponse(admin.Send(AdminEndpointId::kCreateSymbol, placement)));
+  RestParameters contract;
+  contract.Add("symbol", "BTCUSDT.P").Add("feeds", "901,902,903");
+  contract.Add("fundAccountId", "2000").Add("firstMark", "60000");
   // High leverage gets the bots liquidated within minutes.
-  return processes.Run(
-      DemoAdminCommand(http_address, keys_directory,
-                       {"contract", "set", "BTCUSDT.P", "--feeds=901,902,903", "--fund=2000",
-                        "--mark=60000", "--tiers=0:200:0.004,250000:50:0.01,5000000:10:0.05"}));
+  contract.Add("tiers", "0:200:0.004,250000:50:0.01,5000000:10:0.05");
+  return StatusOfResponse(admin.Send(AdminEndpointId::kContract, contract));
 }
 
 DemoCommand DemoFeederCommand(const std::string& http_address, const std::string& keys_directory) {

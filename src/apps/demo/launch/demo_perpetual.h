@@ -3,20 +3,19 @@
 
 #include <string>
 
+#include "admin/api/admin_client.h"
 #include "apps/demo/launch/demo_processes.h"
 #include "base/status.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep {
 
-// `lockstep admin` with the key in `keys_directory`, followed by `words`.
-[[nodiscard]] DemoCommand DemoAdminCommand(const std::string& http_address,
-                                           const std::string& keys_directory,
-                                           const DemoCommand& words);
+// Has the admin key of `keys_directory`.
+[[nodiscard]] AdminClient DemoAdminClient(const std::string& http_address,
+                                          const std::string& keys_directory);
 
-// `placement`: further options of `symbol create`.
-[[nodiscard]] Status ListDemoPerpetual(DemoProcesses& processes, const std::string& http_address,
-                                       const std::string& keys_directory,
-                                       const DemoCommand& placement = {});
+// `placement`: further parameters of the new symbol.
+[[nodiscard]] Status ListDemoPerpetual(AdminClient& admin, RestParameters placement = {});
 
 // All three feeds read the exchange's own BTCUSDT book. In production, each reads another venue.
 [[nodiscard]] DemoCommand DemoFeederCommand(const std::string& http_address,

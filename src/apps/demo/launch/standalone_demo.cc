@@ -13,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include "admin/api/admin_client.h"
 #include "apps/demo/launch/demo_directory.h"
 #include "apps/demo/launch/demo_perpetual.h"
 #include "apps/demo/launch/demo_ports.h"
@@ -132,7 +133,8 @@ class StandaloneDemo {
     const auto index = RestClient(http).SendWithRetries(
         MakePublicRequest("/fapi/v1/premiumIndex", RestParameters().Add("symbol", "BTCUSDT")));
     if (!index || index->status != 200) {
-      LOCKSTEP_RETURN_IF_ERROR(ListDemoPerpetual(processes_, http, data_));
+      AdminClient admin = DemoAdminClient(http, data_);
+      LOCKSTEP_RETURN_IF_ERROR(ListDemoPerpetual(admin));
     }
     LOCKSTEP_RETURN_IF_ERROR(processes_.Start("feeder", DemoFeederCommand(http, data_)));
     LOCKSTEP_RETURN_IF_ERROR(processes_.StartAndAwait(

@@ -1,0 +1,223 @@
+"""The repairs of `lockstep admin`, its commands of several requests under separate duties, and every kind of command during an election."""
+
+import contextlib
+import http.client
+import http.server
+import json
+import subprocess
+import threading
+from decimal import Decimal
+
+import pytest
+from cluster import MEMBERS, TIMEOUT_S, Cluster
+from customer_venue import admin, send
+from exchange import LOCKSTEP, wait_until
+from futures import open_contract
+from import_files import Customers, opening_rows, read_codes
+from rest import Rest
+from test_import import Venue
+
+SET_UP_CUSTODY = "custody terms USDT ETH --address-delay-seconds 0 --approval-above 1000"
+
+
+def signed(address, key, method, path, /, **parameters):
+    return Rest(address, key).signed(method, path, **parameters)
+
+
+def free_usdt(address, key):
+    return next(Decimal(row["free"]) for row in signed(address, key, "GET", "/api/v3/account")["balances"] if row["asset"] == "USDT")
+
+
+def fund_balance(address, key):
+    return sum(Decimal(fund["balance"]) for fund in signed(address, key, "GET", "/admin/v1/funds")["funds"] if fund["book"] == "INSURANCE")
+
+
+def withdraw(address, key, amount):
+    return signed(address, key, "POST", "/sapi/v1/capital/withdraw/apply", coin="USDT", network="ETH", address="0xa", amount=amount)["id"]
+
+
+class TwoOperators(Venue):
+    def __init__(self, directory):
+        (directory / "exchange.toml").write_text("[operators]\nseparate_duties = true\n")
+        super(Venue, self).__init__("--auth", "--config", str(directory / "exchange.toml"))
+        self.olga, self.peter = self.hire("olga", "ADMIN"), self.hire("peter", "ADMIN")
+        self.peters_file = directory / "peter.key"
+        self.peters_file.write_text(self.manage("key create peter --permissions ADMIN"))
+        wait_until(lambda: subprocess.run([LOCKSTEP, "admin", "--http", self.address, "--keys", self.peters_file, "asset", "list"]).returncode == 0)
+        self.account = signed(self.address, self.keys["maker"], "GET", "/api/v3/account")["uid"]
+        self.both(SET_UP_CUSTODY)
+
+    def both(self, command, second=None, code=0):
+        assert "another operator sends the same request" in self.admin(*command.split(), key=self.olga, code=1)
+        return self.admin(*(second or command).split(), key=self.peter, code=code)
+
+    def turns(self, *command):
+        """Returns how many runs the command takes."""
+        for turn in range(1, 9):
+            with self.command(*command, key=(self.peter, self.olga)[turn % 2]) as process:
+                output = process.stdout.read()
+            if process.returncode == 0:
+                return turn
+            assert "operator must" in output and "--second-keys" in output, output
+        raise AssertionError(output)
+
+
+@pytest.fixture(scope="module")
+def venue(tmp_path_factory):
+    running = TwoOperators(tmp_path_factory.mktemp("settings"))
+    yield running
+    assert running.stop() == 0
+
+
+def test_two_operators_confirm_one_claim_and_release_another(venue):
+    maker = venue.keys["maker"]
+    venue.admin("custody", "allow", venue.account, "ETH", "0xa")
+    before = free_usdt(venue.address, maker)
+    paid, unpaid = withdraw(venue.address, maker, 10), withdraw(venue.address, maker, 200)
+    for number in (paid, unpaid):
+        for key in (venue.olga, venue.peter):
+            send(venue.address, key, "POST", "/admin/v1/custody/withdrawal/claim", id=number, claimant=7)
+    assert "-9021" in venue.both(f"withdrawal release {paid} --claimant 8", code=1)
+    assert "state=CONFIRMED" in venue.both(f"withdrawal confirm {paid} --claimant 7 --tx 0xfeed")
+    venue.both(f"withdrawal release {unpaid} --claimant 7")
+    assert free_usdt(venue.address, maker) == before - 10
+    assert json.loads(venue.admin("--json", "withdrawal", "list"))["withdrawals"] == []
+
+
+def test_one_turn_of_each_operator_repairs_transfers_in_both_directions(venue):
+    maker, account = venue.keys["maker"], venue.account
+    before = free_usdt(venue.address, maker)
+    for amount in (1, 20, 300):
+        venue.admin("transfer", account, "USDT", amount, "--to", "B")
+    first, second = f"1:{account}:USDT:0.5", f"2:{account}:USDT:4000"
+    venue.both(f"transfers repair B --credited 1,3 --refused 2 --receive {first},{second}",
+               f"transfers repair B --receive {second} --receive {first} --refused 2 --credited 3,1")
+    expected = before - 301 + Decimal("4000.5")
+    assert free_usdt(venue.address, maker) == expected
+    assert json.loads(venue.admin("--json", "transfers"))["transfers"] == []
+
+    venue.both(f"transfers repair B --refused 2 --receive {second}")
+    assert "an earlier number is missing" in venue.both(f"transfers repair B --receive 4:{account}:USDT:1", code=1)
+    for wrong in ("", "--credited 5 --refused 5", "--receive 3:7:USDT", "--receive 3:7:NOPE:1", "--receive 3:7:USDT:-1", "--receive 3:7:USDT:0.000000001"):
+        venue.admin("transfers", "repair", "B", *wrong.split(), code=2)
+    assert free_usdt(venue.address, maker) == expected
+
+
+def test_a_payment_goes_from_the_keys_futures_wallet_to_the_fund(venue):
+    maker = venue.keys["maker"]
+    venue.admin(*"symbol create BTCUSDT.P --base BTC --quote USDT --price-scale 2 --quantity-scale 3".split())
+    venue.both("contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:50:0.01")
+    signed(venue.address, maker, "POST", "/sapi/v1/futures/transfer", asset="USDT", amount=100, type=1)
+    for name in ("BTCUSDT.P", "BTCUSDT"):
+        assert "has received" in venue.admin("funds", "pay", name, 40, key=maker)
+    venue.admin("funds", "pay", "BTCUSDT.P", 40, key=maker, code=1)
+    assert fund_balance(venue.address, venue.olga) == 80
+
+
+@pytest.mark.parametrize("name", ["turns", "together"])
+def test_two_operators_import_and_reconcile(venue, tmp_path, name):
+    customers = Customers(0, [], "ETH", seed=len(name))
+    customers.names = [f"{name}{number}" for number in range(600)]  # two batches of each kind
+    customers.balances = {(user, "USDT"): Decimal(5) for user in customers.names}
+    customers.addresses = {user: f"0x{user}" for user in customers.names}
+    more = ["--second-keys", venue.peters_file] if name == "together" else []
+    assert venue.turns("import", "--name", name, "--codes", tmp_path / "codes.csv", *customers.write(tmp_path), *more) == (1 if more else 4)
+    assert opening_rows(venue.admin("ledger"), read_codes(tmp_path / "codes.csv"), name) == customers.balances
+    assert venue.turns("reconcile", "--apply", *more) == (1 if more else 2)
+    assert not signed(venue.address, venue.olga, "GET", "/admin/v1/timeline")["held"]
+
+
+class LosingProxy(http.server.ThreadingHTTPServer):
+    """Stands for the leader. It forwards each request, but withholds the response to an action until `dies` is set, and then hangs up."""
+
+    request_queue_size = 128
+
+    def __init__(self, port):
+        super().__init__(("127.0.0.1", 0), LostRequest)
+        self.leader_port, self.statuses, self.dies = port, [], threading.Event()
+        threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+
+
+class LostRequest(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.leader_port, timeout=TIMEOUT_S)) as leader:
+            leader.request(self.command, self.path, headers=dict(self.headers))
+            response = leader.getresponse()
+            body = response.read()
+        if self.command == "GET" and not self.path.startswith("/admin/v1/ledger"):
+            self.wfile.write(b"HTTP/1.0 %d -\r\nContent-Length: %d\r\n\r\n%s" % (response.status, len(body), body))
+        else:
+            self.server.statuses.append((response.status, body))
+            self.server.dies.wait()
+
+    do_POST = do_PUT = do_DELETE = do_GET  # noqa: N815
+
+
+def kill_the_leader_during(cluster, commands, environment):
+    """The leader executes each command's first action, and dies before the command has the response. Returns the new leader's address."""
+    wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+    leader = cluster.await_leader()
+    with LosingProxy(cluster.http[leader]) as proxy:
+        addresses = ",".join(f"127.0.0.1:{port}" for port in (proxy.server_port, *cluster.http))
+        running = {command: subprocess.Popen([LOCKSTEP, "admin", "--http", addresses, *command.split()], env=environment(command), text=True,
+                                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT) for command in commands}
+        wait_until(lambda: len(proxy.statuses) == len(commands), TIMEOUT_S)
+        cluster.kill(leader)
+        proxy.dies.set()
+        proxy.shutdown()
+    assert [body for status, body in proxy.statuses if status != 200] == []
+    outputs = {command: process.communicate(timeout=TIMEOUT_S)[0] for command, process in running.items()}
+    assert all(process.returncode == 0 for process in running.values()), "".join(f"$ {command}\n{output}" for command, output in outputs.items())
+    assert all("trying again after" in output for output in outputs.values())
+    cluster.start(leader)
+    return f"127.0.0.1:{cluster.http[cluster.await_leader()]}"
+
+
+def test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_once():
+    cluster = Cluster()
+    try:
+        operator, maker = cluster.keys["admin"], cluster.keys["maker"]
+        address = f"127.0.0.1:{cluster.http[cluster.await_leader()]}"
+
+        def environment(command):
+            key = maker if command.startswith("funds pay") else operator
+            return {"LOCKSTEP_API_KEY": key["apiKey"], "LOCKSTEP_API_SECRET": key["apiSecret"]}
+
+        account = signed(address, maker, "GET", "/api/v3/account")["uid"]
+        open_contract(address, cluster.data / "keys", 60_000)
+        for command in (SET_UP_CUSTODY, f"custody allow {account} ETH 0xa", "asset create OLD --scale 2", "account create 70", "account create 71",
+                        "symbol create AAAUSDT --base BTC --quote USDT --price-scale 2 --quantity-scale 3", f"transfer {account} USDT 1 --to C"):
+            admin(address, operator, command)
+        signed(address, maker, "POST", "/sapi/v1/futures/transfer", asset="USDT", amount=100, type=1)
+        paid, unpaid, held = (withdraw(address, maker, amount) for amount in (3, 20, 5000))
+        for number in (paid, unpaid):
+            signed(address, operator, "POST", "/admin/v1/custody/withdrawal/claim", id=number, claimant=7)
+        before = free_usdt(address, maker)
+
+        address = kill_the_leader_during(cluster, [
+            "asset create SOL --scale 8", "asset rename OLD NEW", "symbol create CCCUSDT --base BTC --quote USDT --tick-size 0.01 --step-size 0.001",
+            "symbol fees BTCUSDT --maker-fee 0.0005", "symbol delist AAAUSDT", "contract set BTCUSDT.P --feeds 901,902,903 --tiers 0:20:0.01",
+            "account create 72", "account disable 70", "account fees 71 --maker-fee 0 --taker-fee 0", "fees tier 1 --volume 9 --asset USDT --maker-fee 0 --taker-fee 0",
+            f"deposit {account} USDT 100 --source 7 --number 1", f"withdraw {account} USDT 4000 --source 8 --number 1", f"transfer {account} USDT 50000 --to B",
+            "transfers repair C --refused 1", f"transfers repair D --receive 1:{account}:USDT:0.5", f"custody deposit USDT ETH 0.25 --id TX --account {account}",
+            "custody terms BTC BTC --withdrawal-fee 0.001", "custody add-address ETH 0xb", f"withdrawal confirm {paid} --claimant 7 --tx 0xfeed",
+            f"withdrawal release {unpaid} --claimant 7", f"withdrawal approve {held}", "funds pay BTCUSDT.P 30", "ledger"], environment)
+        assert free_usdt(address, maker) == before + 100 - 4000 - 50_000 + 1 + Decimal("0.75") + 20
+        assert fund_balance(address, operator) == 30
+        assert admin(address, operator, "asset list").stdout.count("SOL") == 1
+
+        address = kill_the_leader_during(cluster, [
+            "halt --all", "customer freeze 71", "customer cancel-orders 72", "customer close-positions 72", "account enable 70", "symbol relist AAAUSDT",
+            "symbol filters BTCUSDT --min-notional 7", "custody retire-address ETH 0xb", f"custody disallow {account} ETH 0xa", "reconcile --apply"], environment)
+        assert "TRADING" not in admin(address, operator, "symbol list").stdout
+        assert not signed(address, operator, "GET", "/admin/v1/timeline")["held"]
+
+        before = free_usdt(address, maker)
+        address = kill_the_leader_during(cluster, [
+            "resume --all", "contract delist BTCUSDT.P", f"custody reverse USDT ETH 0.25 --id TX --account {account}", f"withdrawal reject {held}"], environment)
+        assert free_usdt(address, maker) == before + 5000 - Decimal("0.25")
+    except BaseException:
+        print(cluster.tail())
+        raise
+    finally:
+        cluster.stop()
