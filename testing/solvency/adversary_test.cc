@@ -81,6 +81,17 @@ TEST(AdversaryTest, FindsNothingInRareEpisodes) {
   }
 }
 
+// In seed 45,313, a contract freezes after a far trade, whose winner loses the gain in another
+// contract. In 143,902, an account with a stop runs out of funds in two seconds in a row.
+TEST(AdversaryTest, FindsNothingInRareEpisodesOfRules10) {
+  for (const std::uint64_t seed : {45'313U, 143'902U}) {
+    const SearchResult result =
+        Search({}, seed, [](const auto& so_far) { return so_far.episodes != 0; });
+    Print(result);
+    EXPECT_TRUE(result.faults.empty()) << seed;
+  }
+}
+
 // The winner's equity at the settled marks is exactly 0, and the ADL price is rounded against it.
 TEST(AdversaryTest, RoundingDoesNotSpareAWinner) {
   EXPECT_TRUE(Search({.rules = 9, .timing = kNoTiming}, 146'042, [](const auto& so_far) {

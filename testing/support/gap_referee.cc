@@ -61,8 +61,8 @@ std::int64_t GapReferee::MaxGainOf(const Key& key, const Position& position) con
   const std::int64_t move = contracts_.at(std::get<1>(key)).move;
   std::int64_t gain = position.max_moved;
   for (const Trade& trade : position.trades) {
-    const bool counts =
-        trade.gain > 0 || (trade.is_far && (trade.is_protected || trade.move >= move - 1));
+    const bool is_recent = trade.move >= move - 1 && !trade.precedes_freeze;
+    const bool counts = trade.gain > 0 || (trade.is_far && (trade.is_protected || is_recent));
     gain += counts ? trade.gain : 0;
   }
   return std::max<std::int64_t>(0, gain);
@@ -147,6 +147,13 @@ void GapReferee::HandleMark(std::span<const std::byte> event) {
   const bool was_frozen = std::exchange(contract.was_frozen, mark.isStale() != 0);
   const std::int64_t before = std::exchange(contract.mark, mark.mark());
   contract.fund_is_sound = mark.fundEquity() >= 0 && mark.fundQuantity() == 0;
+  if (contract.was_frozen && !was_frozen) {
+    for (auto& [key, position] : positions_) {
+      for (Trade& trade : position.trades) {
+        trade.precedes_freeze |= std::get<1>(key) == symbol;
+      }
+    }
+  }
   if (contract.was_frozen || (is_behind && before == contract.mark)) {
     return;
   }

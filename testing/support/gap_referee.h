@@ -62,6 +62,7 @@ class GapReferee {
     std::int64_t gain;  // against the mark of that time
     bool is_far;
     bool is_protected;
+    bool precedes_freeze = false;  // so the mark has followed more than a second later
   };
   struct Position {
     std::int64_t lots = 0;
