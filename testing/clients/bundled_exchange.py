@@ -152,7 +152,7 @@ class BundledExchange(contextlib.ExitStack):
     def __init__(self, directory, members, program=LOCKSTEP):
         super().__init__()
         self.directory, self.first_program = directory, program
-        run(program, "cluster", "init", "--operator", "olga", *NAMES, cwd=directory, input=PASSWORD)
+        run(program, "cluster", "init", "--operator", "olga", *(["--one-operator"] if program == LOCKSTEP else []), *NAMES, cwd=directory, input=PASSWORD)
         self.keys = json.loads((directory / "cluster/keys.json").read_text())
         first = free_ports(61)
         self.home = [Host(self, "A", member, first + 15 * member) for member in range(members)]

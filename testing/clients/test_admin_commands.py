@@ -186,7 +186,8 @@ def test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_onc
         account = signed(address, maker, "GET", "/api/v3/account")["uid"]
         open_contract(address, cluster.data / "keys", 60_000)
         for command in (SET_UP_CUSTODY, f"custody allow {account} ETH 0xa", "asset create OLD --scale 2", "account create 70", "account create 71",
-                        "symbol create AAAUSDT --base BTC --quote USDT --price-scale 2 --quantity-scale 3", f"transfer {account} USDT 1 --to C"):
+                        "symbol create AAAUSDT --base BTC --quote USDT --price-scale 2 --quantity-scale 3", f"transfer {account} USDT 1 --to C",
+                        "symbol create BBBUSDT.P --base OLD --quote USDT --price-scale 2 --quantity-scale 2"):
             admin(address, operator, command)
         signed(address, maker, "POST", "/sapi/v1/futures/transfer", asset="USDT", amount=100, type=1)
         paid, unpaid, held = (withdraw(address, maker, amount) for amount in (3, 20, 5000))
@@ -196,7 +197,7 @@ def test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_onc
 
         address = kill_the_leader_during(cluster, [
             "asset create SOL --scale 8", "asset rename OLD NEW", "symbol create CCCUSDT --base BTC --quote USDT --tick-size 0.01 --step-size 0.001",
-            "symbol fees BTCUSDT --maker-fee 0.0005", "symbol delist AAAUSDT", "contract set BTCUSDT.P --feeds 901,902,903 --tiers 0:20:0.01",
+            "symbol fees BTCUSDT --maker-fee 0.0005", "symbol delist AAAUSDT", "contract set BBBUSDT.P --feeds 901,902,903 --fund 2001 --mark 5 --tiers 0:50:0.01",
             "account create 72", "account disable 70", "account fees 71 --maker-fee 0 --taker-fee 0", "fees tier 1 --volume 9 --asset USDT --maker-fee 0 --taker-fee 0",
             f"deposit {account} USDT 100 --source 7 --number 1", f"withdraw {account} USDT 4000 --source 8 --number 1", f"transfer {account} USDT 50000 --to B",
             "transfers repair C --refused 1", f"transfers repair D --receive 1:{account}:USDT:0.5", f"custody deposit USDT ETH 0.25 --id TX --account {account}",

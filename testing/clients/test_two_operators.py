@@ -43,14 +43,14 @@ def test_an_action_of_several_steps_executes_whole_or_not_at_all(venue):
         return send(venue.address("A"), key, "PUT", "/admin/v1/custody/terms", asset="USDT", network="PLAY", **terms).json()
 
     def terms():
-        return [(row["withdrawEnable"], row["withdrawalFee"], row["minDeposit"]) for row in venue.operate("GET", "custody/terms")["terms"]]
+        return [(row["withdrawEnable"], float(row["withdrawalFee"]), float(row["minDeposit"])) for row in venue.operate("GET", "custody/terms")]
 
     assert "code" not in set_terms(venue.olga, withdrawEnable=False)
     assert set_terms(venue.olga, withdrawEnable=False, withdrawalFee=5)["code"] == -9022
     assert set_terms(venue.olga, withdrawEnable=True, withdrawalFee=2, minDeposit=3)["code"] == -9022
-    assert terms() == [(False, "0", "0")]
-    assert set_terms(venue.peter, minDeposit=3, withdrawalFee=2, withdrawEnable=True)["withdrawalFee"] == "2"
-    assert terms() == [(True, "2", "3")]
+    assert terms() == [(False, 0, 0)]
+    assert float(set_terms(venue.peter, minDeposit=3, withdrawalFee=2, withdrawEnable=True)["withdrawalFee"]) == 2
+    assert terms() == [(True, 2, 3)]
 
 
 def test_an_approval_serves_one_action_once(venue):
@@ -60,7 +60,7 @@ def test_an_approval_serves_one_action_once(venue):
     assert [set_fee(venue.olga, "0.001"), set_fee(venue.peter, "0.001", nonce="n1"), set_fee(venue.peter, "0.001", nonce="n1")] == [-9022, None, None]
     assert set_fee(venue.peter, "0.001") == -9022
     set_fee(venue.peter, "0.5", nonce="n1")
-    assert venue.account("A", venue.dealer.account)["takerFee"] == "0.001"
+    assert float(venue.account("A", venue.dealer.account)["takerFee"]) == 0.001
 
 
 def test_only_the_custody_cluster_grants_the_threshold(venue):
@@ -74,7 +74,7 @@ def test_the_map_needs_two_operators_and_transfers_need_none(venue):
     for command in (f"cluster set B 127.0.0.1:{port}/127.0.0.1:{port + 1}", "cluster custody A"):
         needs_two(venue.coordinator, venue, command)
     send(venue.address("A"), venue.olga, "POST", "/admin/v1/transfer", accountId=venue.dealer.account, asset="BTC", amount=1, to="B").raise_for_status()
-    wait_until(lambda: [row["free"] for row in venue.account("B", venue.dealer.account).get("balances", []) if row["asset"] == "BTC"] == ["1"])
+    wait_until(lambda: [float(row["free"]) for row in venue.account("B", venue.dealer.account).get("balances", []) if row["asset"] == "BTC"] == [1])
 
 
 def test_a_waiting_request_survives_a_restart(venue):

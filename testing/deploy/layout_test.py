@@ -45,7 +45,7 @@ class ChangingSite(Site):
         self.assertEqual(self.operator.run("lockstep cluster plan layout.toml"), "The exchange is as layout.toml describes it.\n")
 
     def admin(self, words):
-        return self.operator.run(f"lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 --keys cluster/keys.json {words}")
+        return self.operator.run(f"env $(cat cluster/service-keys/setup) lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 {words}")
 
     def open_accounts(self, assets):
         self.buyer, self.seller = (EdgeTrader(self.EDGE, self.operator.path("cluster/ca.pem"), name) for name in ("alice", "bob"))

@@ -236,7 +236,7 @@ class WithStandby(Site):
         for host in self.members:
             host.power_off()
         self.fourth.run("systemctl stop lockstep-node; lockstep cluster promote --config /etc/lockstep/node.toml; systemctl start lockstep-node")
-        reconcile = f"lockstep --ca cluster/ca.pem admin --http https://{self.fourth.address}:8080 --keys cluster/keys.json reconcile --apply"
+        reconcile = f"lockstep --ca cluster/ca.pem admin --http https://{self.fourth.address}:8080 --keys cluster/keys.json reconcile --apply --second-keys cluster/service-keys/setup"
         wait_until(lambda: self.operator.attempt(reconcile).returncode == 0, self.fourth.journal)
         self.operator.run(f"echo https://{self.fourth.address}:8080 >cluster/members.txt")
         self.log_in(self.fourth)

@@ -90,6 +90,8 @@ AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) 
     static_cast<void>(reader.Mandatory("firstMark"));
     contract.first_mark = reader.Decimal("firstMark", kDecimals, "PRICE_FILTER").value_or(0);
   }
+  const bool opens_again =
+      !is_new && reader.Optional("fundAccountId") && reader.Optional("firstMark");
   const auto tiers = ParseTiers(reader.Optional("tiers").value_or(kDefaultTiers));
   const auto feeds = ParseFeeds(reader.Mandatory("feeds"));
   if (!tiers) {
@@ -116,9 +118,20 @@ AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) 
   }
   contract.symbol = symbol->id;
   contract.tiers = *tiers;
-  contract.feeds = *feeds;
+  // Only the log can tell a copy of the request that opened the contract from a new one. It replays
+  // the copy's result, and refuses a new command without feeds.
+  contract.feeds = opens_again ? FeedRows{} : *feeds;
   AdminAction action =
       OneStep(request, AdminCommand::SetContract(contract, request.id), symbol->name);
+  if (opens_again) {
+    action.explain = [](const StepOutcome& outcome) -> std::optional<ApiError> {
+      if (outcome.reason == sbe::RejectReason::NONE) {
+        return std::nullopt;
+      }
+      return MakeAdminError(AdminErrorKind::kInvalidDefinition,
+                            "the contract is open, so omit fundAccountId and firstMark");
+    };
+  }
   action.write_response = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
     json.Field("symbol", name);
     json.Field("contractType", "PERPETUAL");

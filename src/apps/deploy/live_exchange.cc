@@ -19,6 +19,7 @@
 #include "admin/api/admin_route.h"
 #include "apps/admin/admin_command.h"
 #include "apps/deploy/layout/change_rules.h"
+#include "apps/deploy/layout/exchange_directory.h"
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
@@ -102,13 +103,10 @@ std::vector<PlannedHost> NodesInEither(const Layout& applied, const Layout& layo
 }  // namespace
 
 Result<LiveExchange> LiveExchange::Open(const std::string& directory, int wait_s) {
-  const auto keys = ReadKeysFile(directory + "/keys.json");
-  if (!keys) {
-    return Error(StatusCode::kInvalidArgument, keys.error().message());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadSetupKeys(directory));
   LOCKSTEP_RETURN_IF_ERROR(TrustOnly(directory + "/ca.pem"));
-  SetStatusKey(keys->admin);
-  return LiveExchange(keys->admin, wait_s);
+  SetStatusKey(keys.admin);
+  return LiveExchange(keys.admin, wait_s);
 }
 
 Status AwaitState(int wait_s, const std::function<Status()>& check, int quiet_s) {

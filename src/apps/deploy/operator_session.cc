@@ -5,6 +5,7 @@
 
 #include "admin/api/admin_client.h"
 #include "admin/api/admin_endpoint.h"
+#include "apps/deploy/layout/exchange_directory.h"
 #include "apps/deploy/live_exchange.h"
 #include "base/os/plain_text.h"
 #include "base/status.h"
@@ -20,10 +21,7 @@ namespace lockstep::setup {
 
 Result<OperatorSession> OperatorSession::Open(const std::string& directory, int wait_s,
                                               std::vector<std::string> members) {
-  const auto keys = ReadKeysFile(directory + "/keys.json");
-  if (!keys) {
-    return Error(StatusCode::kInvalidArgument, keys.error().message());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadSetupKeys(directory));
   if (members.empty()) {
     const auto listed = ParseAddressList(ReadTextFile(directory + "/members.txt").value_or(""));
     if (!listed) {
@@ -34,7 +32,7 @@ Result<OperatorSession> OperatorSession::Open(const std::string& directory, int 
   }
   LOCKSTEP_RETURN_IF_ERROR(TrustOnly(directory + "/ca.pem"));
   OperatorSession session;
-  session.keys_ = *keys;
+  session.keys_ = keys;
   session.members_ = std::move(members);
   LOCKSTEP_RETURN_IF_ERROR(AwaitState(wait_s, [&] { return session.FindLeader(); }, 0));
   return session;

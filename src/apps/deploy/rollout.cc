@@ -49,15 +49,7 @@ class Rollout {
     LOCKSTEP_ASSIGN_OR_RETURN(auto text, ReadTextFile(options.file));
     LOCKSTEP_ASSIGN_OR_RETURN(auto exchange, ReadExchangeDirectory(options.directory));
     LOCKSTEP_ASSIGN_OR_RETURN(auto applied, ReadAppliedLayout(options.directory));
-    for (Layout* const one : {&layout, &applied.layout}) {
-      one->separate_duties =
-          one->separate_duties.value_or(one->is_strict && exchange.SeparatesDuties());
-    }
-    // A key with the wrong roles is replaced like an outdated one, before any node restarts.
-    if (const auto key = exchange.service_keys.find(kCoordinatorKeyName);
-        key != exchange.service_keys.end() && key->second.relays != layout.SeparatesDuties()) {
-      key->second.generation = 0;
-    }
+    exchange.SettleDuties(applied.layout, layout);
     LOCKSTEP_RETURN_IF_ERROR(CheckChange({layout, applied.layout, exchange}));
     LOCKSTEP_ASSIGN_OR_RETURN(auto live, LiveExchange::Open(options.directory, options.wait_s));
     Rollout rollout(options, {std::move(text), std::move(layout)}, std::move(applied),

@@ -297,7 +297,8 @@ void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& respon
     });
     responder.Send({.status = kHttpOk, .body = std::move(body)});
   };
-  deps_.actions.Show("SHOW_OPERATOR", request, responder, respond, EndpointOf(AdminEndpointId::kOperator).roles);
+  deps_.actions.Show("SHOW_OPERATOR", request, responder, respond,
+                     EndpointOf(AdminEndpointId::kOperator).roles);
 }
 
 void AdminRouter::ForwardToAuth(const HttpRequest& request, std::string_view path,

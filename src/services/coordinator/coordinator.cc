@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "admin/api/admin_route.h"
 #include "admin/audit_reader.h"
 #include "admin/audited_actions.h"
 #include "client/routing/partition_state.h"
@@ -160,26 +161,26 @@ class Coordinator::Impl final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
     const std::string_view path = request.path();
     const HttpMethod method = request.method();
-    if (method == HttpMethod::kGet && path == "/coordinator/v1/map") {
+    if (method == HttpMethod::kGet && path == routes::kMap.path) {
       readers_.HandleMap(request, std::move(responder));
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/nodes") {
       readers_.HandleNodes(request, std::move(responder));
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/exchangeInfo") {
       responder->Send(
           {.status = kHttpOk, .body = JoinExchangeInfo(registry_.ExchangeInfo(), clock_.WallNs())});
-    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/moves") {
+    } else if (method == HttpMethod::kGet && path == routes::kMigrations.path) {
       responder->Send({.status = kHttpOk, .body = MigrationsJson()});
-    } else if (path == "/coordinator/v1/cluster") {
+    } else if (path == routes::kSetCluster.path) {
       HandleCluster(request, responder);
-    } else if (path == "/coordinator/v1/placement") {
+    } else if (path == routes::kPlaceSymbol.path) {
       HandlePlacement(request, responder);
     } else if (path == "/coordinator/v1/owner") {
       HandleOwner(request, responder);
-    } else if (path == "/coordinator/v1/move") {
+    } else if (path == routes::kBeginMigration.path) {
       HandleMigration(request, responder);
-    } else if (path == "/coordinator/v1/cluster/custody") {
+    } else if (path == routes::kSetCustodyCluster.path) {
       HandleCustodyCluster(request, responder);
-    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/actions") {
+    } else if (method == HttpMethod::kGet && path == routes::kQueuedActions.path) {
       router_.ShowActions(request, responder);
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/customer") {
       router_.ForwardToAuth(request, "/auth/v1/customer", responder);

@@ -161,6 +161,36 @@ TEST_F(ChangePlanTest, ANewClusterGetsItsMarketAndRestartsNoOtherNode) {
                           "lockstep admin symbol move ETHUSDT --to=D"));
 }
 
+TEST_F(ChangePlanTest, TheCoordinatorsRelayBeforeAnyNodeSeparatesDuties) {
+  const std::string silent = text_;
+  exchange_.service_keys[kCoordinatorKeyName] = {
+      .user = "c", .account = "1", .api_key = "old", .secret = "s"};
+  text_ = "separate_duties = false\n" + silent;
+  Apply(SIZE_MAX);
+  Layout wanted = Parse(silent).value();
+  exchange_.SettleDuties(applied_, wanted);
+  EXPECT_THAT(PlanChange({wanted, applied_, exchange_}, live_).value(), IsEmpty());
+
+  wanted = Parse("separate_duties = true\n" + silent).value();
+  exchange_.SettleDuties(applied_, wanted);
+  ASSERT_EQ(exchange_.FindServiceKey(kCoordinatorKeyName, 1), nullptr);
+  exchange_.service_keys[kCoordinatorKeyName] = {.user = "c",
+                                                 .account = "1",
+                                                 .api_key = "new",
+                                                 .secret = "s",
+                                                 .has_predecessors = true,
+                                                 .relays = true};
+  std::string order;
+  const std::vector<ChangeStep> steps = PlanChange({wanted, applied_, exchange_}, live_).value();
+  for (const ChangeStep& step : steps) {
+    const std::string text = step.Text();
+    order += text.contains("lockstep-coordinator") ? "c" : "";
+    order += text.contains("lockstep-node") ? "n" : "";
+    order += text.contains("revoke") ? "r" : "";
+  }
+  EXPECT_EQ(order, "cccnnnnnnnnnr");
+}
+
 TEST_F(ChangePlanTest, ADeadMemberIsReplacedBeforeAnotherRestarts) {
   live_.serving.erase("192.0.2.5");
   Edit("192.0.2.5", "192.0.2.50");

@@ -37,12 +37,19 @@ BackupKeys ExchangeDirectory::NewestBackupKeys() const {
   return newest;
 }
 
-bool ExchangeDirectory::SeparatesDuties() const {
-  return std::ranges::any_of(bundles, [](const auto& host) {
+void ExchangeDirectory::SettleDuties(Layout& applied, Layout& wanted) {
+  const bool nodes_separate = std::ranges::any_of(bundles, [](const auto& host) {
     const auto settings = host.second.files.find(kBundledSettings);
     return settings != host.second.files.end() &&
            settings->second.contains("\nseparate_duties = true");
   });
+  for (Layout* const layout : {&applied, &wanted}) {
+    layout->separate_duties = layout->separate_duties.value_or(layout->is_strict && nodes_separate);
+  }
+  if (const auto key = service_keys.find(kCoordinatorKeyName);
+      key != service_keys.end() && key->second.relays != wanted.SeparatesDuties()) {
+    key->second.generation = 0;
+  }
 }
 
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {

@@ -10,6 +10,7 @@
 
 #include "apps/deploy/layout/cluster_authority.h"
 #include "apps/deploy/layout/host_bundle.h"
+#include "apps/deploy/layout/layout.h"
 #include "base/status.h"
 #include "client/credentials.h"
 
@@ -53,8 +54,9 @@ struct ExchangeDirectory {
                                                  std::int64_t generation) const;
   // During a rotation, only some hosts have them.
   [[nodiscard]] BackupKeys NewestBackupKeys() const;
-  // Whether any node's settings do.
-  [[nodiscard]] bool SeparatesDuties() const;
+  // A layout that does not mention separate duties gets what the nodes have. If `wanted` changes the
+  // Coordinators' roles, their key becomes outdated, so that it is replaced before any node restarts.
+  void SettleDuties(Layout& applied, Layout& wanted);
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);
