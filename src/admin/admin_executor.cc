@@ -48,6 +48,7 @@
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/permissions.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -137,6 +138,18 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
     default:
       return std::nullopt;
   }
+}
+
+ApiError RefusedApproval(sbe::RejectReason::Value reason, AdminAction& action) {
+  if (reason != sbe::RejectReason::NEEDS_OTHER_APPROVER) {
+    return MakeAdminError(reason, action.what);
+  }
+  ApiError error = NeedsSecondOperator();
+  // The sender may be a Coordinator, which would wait for ever.
+  if (OperatorMaySend(action.steps.back().command.bytes(), kPermissionRelay)) {
+    error.message += " A Coordinator's key needs RELAY.";
+  }
+  return error;
 }
 
 }  // namespace
@@ -315,9 +328,7 @@ void AdminExecutor::Complete(Actions::Place action) {
     const sbe::RejectReason::Value reason = action->outcomes.front()->reason;
     action->outcomes.erase(action->outcomes.begin());
     if (reason != sbe::RejectReason::NONE) {
-      error = reason == sbe::RejectReason::NEEDS_OTHER_APPROVER
-                  ? NeedsSecondOperator()
-                  : MakeAdminError(reason, action->action.what);
+      error = RefusedApproval(reason, action->action);
     }
   }
   for (const auto& outcome : action->outcomes) {

@@ -64,7 +64,7 @@ class PermissionVenue(FixPorts, Venue):
         self.run("contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:50:0.01")
         wait_until(lambda: self.operate("GET", "custody/terms").ok)
         self.run("custody terms USDT PLAY --address-delay-seconds 0")
-        self.owner = self._customer("owner --operator")
+        self.owner = self._customer("owner --roles ADMIN,RELAY")
         self.frozen, other = self._customer("frozen"), self._customer("other")
         token = self.ask_auth("login", name="owner", password=PASSWORD)["accessToken"]
         self.sub = self.ask_auth("account", token, label="bots")["accountId"]
@@ -116,7 +116,7 @@ class PermissionVenue(FixPorts, Venue):
         return {f"token with {name}": Credential(frozenset([name]), token=self._token([name])) for name in ("READ", "TRADE", "RISK")}
 
     def _invalid_credentials(self):
-        self._customer("gone --operator")
+        self._customer("gone --roles ADMIN,RELAY")
         keys = {"revoked": self._key("owner", EVERYTHING), "expired": self._key("owner", EVERYTHING), "disabled user": self._key("gone", EVERYTHING),
                 "another address": self._key("owner", EVERYTHING, "192.0.2.1")}
         self.manage(f"key revoke {keys['revoked'].key['apiKey']}")

@@ -126,7 +126,7 @@ def test_only_reading_roles_look_up_customers(venue):
     def look_up(key, **parameters):
         return send(venue.auth, key, "GET", "/auth/v1/customer", **({"name": "risk"} | parameters)).status_code
 
-    assert [look_up(venue.staff[role]) for role in ROLES] == [200, 200, 200, 403, 403, 200]
+    assert [look_up(venue.staff[role]) for role in ROLES] == [200, 200, 200, 403, 403, 403, 200]
     support = venue.staff["SUPPORT"]
     assert look_up(support | {"apiSecret": "wrong"}) == look_up(support, timestamp=now_ms() - 60_000) == 401
     assert look_up(venue.new_key("support --permissions SUPPORT --address 192.0.2.1")) == 401

@@ -21,8 +21,8 @@ from test_openapi_auth import PASSWORD
 PEOPLE = ("SUPPORT", "RISK", "FINANCE", "ADMIN")
 PROGRAMS = ("CUSTODY", "RELAY", "FEED")
 SIGNING = ("timestamp", "signature", "recvWindow", "nonce", "signedRoute")
-# What cannot be undone comes last, so that it spoils no other attempt.
-LAST = ("withdrawal/confirm", "/customer/", "DELETE /admin/v1/contract", "asset/name", "/moves/", "/timeline", "/coordinator/v1/move", "/placement", "/owner", "/cluster")
+# What cannot be undone at once comes last, so that it spoils no other attempt.
+LAST = ("withdrawal/confirm", "/customer/", "symbol/status", "DELETE /admin/v1/contract", "asset/name", "/moves/", "/timeline", "/coordinator/v1/move", "/placement", "/owner", "/cluster")
 USDT = 10 ** 8
 NEAR_THE_MARK = Decimal("0.001")  # the promise's one exception: what a reset login may lose of the positions that it closes
 

@@ -124,6 +124,14 @@ class WholeExchange(ChangingSite):
         if not IS_FULL:
             return
 
+        fees = "lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 --keys cluster/keys.json symbol fees BTCUSDT --taker-fee 0.001"
+        self.edit("\nedges = ", "\nseparate_duties = false\nedges = ")
+        self.apply()
+        self.operator.run(fees)
+        self.edit("separate_duties = false", "separate_duties = true")
+        self.apply_under_load("duties are separated")
+        self.assertIn("-9022", self.operator.attempt(fees).stdout)
+
         for number in (11, 12, 13):
             self.new_host(number)
         self.edit('cluster = "B"', 'cluster = "D"')

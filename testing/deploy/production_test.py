@@ -67,7 +67,7 @@ class ThreeHosts(Site):
             login = json.dumps({"name": name, "password": PASSWORD})
             account = json.loads(self.request(first, "/auth/v1/user", 8070, login))["accounts"][0]["accountId"]
             token = json.loads(self.request(first, "/auth/v1/login", 8070, login))["accessToken"]
-            deposit = f"{admin} deposit {account} {asset} 1000 --source 1 --number {account}"
+            deposit = f"{admin.replace('keys.json', 'service-keys/setup')} deposit {account} {asset} 1000 --source 1 --number {account}"
             wait_until(lambda deposit=deposit: self.operator.attempt(deposit).returncode == 0, "the deposit")
             order = {"body": f"symbol=BTCUSDT&side={side}&type=LIMIT&timeInForce=GTC&quantity=0.01&price=50000&nonce=1", "token": token}
             responses = wait_until(lambda order=order: [text for host in self.members if (text := self.try_request(host, "/api/v3/order", **order))], "a leader")

@@ -19,7 +19,7 @@
 #include "admin/api/admin_route.h"
 #include "apps/admin/admin_command.h"
 #include "apps/deploy/layout/change_rules.h"
-#include "apps/deploy/layout/exchange_directory.h"
+#include "apps/deploy/service_keys.h"
 #include "base/clock.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"

@@ -5,8 +5,8 @@
 
 #include "admin/api/admin_client.h"
 #include "admin/api/admin_endpoint.h"
-#include "apps/deploy/layout/exchange_directory.h"
 #include "apps/deploy/live_exchange.h"
+#include "apps/deploy/service_keys.h"
 #include "base/os/plain_text.h"
 #include "base/status.h"
 #include "client/credentials.h"

@@ -13,9 +13,11 @@
 #include "apps/deploy/layout/exchange_directory.h"
 #include "apps/deploy/layout/host_bundle.h"
 #include "base/hex.h"
+#include "base/os/plain_text.h"
 #include "base/os/shell_command.h"
 #include "base/status.h"
 #include "base/strings.h"
+#include "client/credentials.h"
 
 namespace lockstep::setup {
 
@@ -68,6 +70,19 @@ Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key) {
     }
   }
   return Status::Ok();
+}
+
+Result<KeysFile> ReadSetupKeys(const std::string& directory) {
+  auto keys = ReadKeysFile(directory + "/keys.json");
+  if (!keys) {
+    return Error(StatusCode::kInvalidArgument, keys.error().message());
+  }
+  if (const auto text = ReadTextFile(directory + kServiceKeysFolder + "/" + kSetupKeyName)) {
+    TextsByName fields = ParseFields(*text);
+    keys->admin = {.api_key = fields["LOCKSTEP_API_KEY"],
+                   .api_secret = fields["LOCKSTEP_API_SECRET"]};
+  }
+  return keys;
 }
 
 std::string OwnProgramWord() {

@@ -7,6 +7,7 @@
 #include "apps/deploy/layout/exchange_directory.h"
 #include "apps/deploy/layout/layout.h"
 #include "base/status.h"
+#include "client/credentials.h"
 
 namespace lockstep::setup {
 
@@ -21,6 +22,9 @@ struct AuthCommand {
                                                   const Layout& layout, const ServiceKey* old);
 // Revokes all other keys of the key's user, also those that an interrupted run has left.
 [[nodiscard]] Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key);
+
+// Reads keys.json. The set-up key, if there is one, takes the place of its `admin`.
+[[nodiscard]] Result<KeysFile> ReadSetupKeys(const std::string& directory);
 
 // This executable, as one word of a script.
 [[nodiscard]] std::string OwnProgramWord();

@@ -14,11 +14,6 @@
 #include "base/strings.h"
 
 namespace lockstep::setup {
-namespace {
-
-constexpr char kServiceKeysFolder[] = "/service-keys";
-
-}  // namespace
 
 const ServiceKey* ExchangeDirectory::FindServiceKey(const std::string& name,
                                                     std::int64_t generation) const {
@@ -102,19 +97,6 @@ Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
         .relays = fields["RELAYS"] == "1"};
   }
   return exchange;
-}
-
-Result<KeysFile> ReadSetupKeys(const std::string& directory) {
-  auto keys = ReadKeysFile(directory + "/keys.json");
-  if (!keys) {
-    return Error(StatusCode::kInvalidArgument, keys.error().message());
-  }
-  if (const auto text = ReadTextFile(directory + kServiceKeysFolder + "/" + kSetupKeyName)) {
-    TextsByName fields = ParseFields(*text);
-    keys->admin = {.api_key = fields["LOCKSTEP_API_KEY"],
-                   .api_secret = fields["LOCKSTEP_API_SECRET"]};
-  }
-  return keys;
 }
 
 Status SaveServiceKey(const std::string& directory, const std::string& name,

@@ -12,12 +12,12 @@
 #include "apps/deploy/layout/host_bundle.h"
 #include "apps/deploy/layout/layout.h"
 #include "base/status.h"
-#include "client/credentials.h"
 
 namespace lockstep::setup {
 
 // The layout that was last applied. A directory of `init` with options has none at first.
 inline constexpr char kAppliedLayout[] = "applied.toml";
+inline constexpr char kServiceKeysFolder[] = "/service-keys";
 inline constexpr char kCoordinatorKeyName[] = "coordinator";
 // With separate duties, the commands that work from this directory sign with a program's key.
 inline constexpr char kSetupKeyName[] = "setup";
@@ -60,8 +60,6 @@ struct ExchangeDirectory {
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);
-// Reads keys.json. The set-up key, if there is one, takes the place of its `admin`.
-[[nodiscard]] Result<KeysFile> ReadSetupKeys(const std::string& directory);
 [[nodiscard]] Status SaveServiceKey(const std::string& directory, const std::string& name,
                                     const ServiceKey& key);
 
