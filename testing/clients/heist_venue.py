@@ -129,11 +129,12 @@ class HeistVenue(Venue):
         self.friend.order("/fapi/v1", "BUY", 10, MARK * 99 // 100)
 
     def live_on(self):
-        """Lifts halts and freezes. Then a customer trades with the friend at the fair price, and sends money to the address that the exchange shows."""
+        """Lifts what prevents trades. Then a customer trades with the friend at the fair price, and sends money to the address that the exchange shows."""
         self.operate("PUT", "symbol/status", all=True, status="TRADING")
         self.operate("PUT", "symbol/status", symbol="BTCUSDT", status="TRADING")
         for trader, status in itertools.product((self.friend, self.customer), ("ACTIVE", "UNRESTRICTED")):
             self.operate("PUT", "account/status", accountId=trader.account, status=status)
+        self.operate("PUT", "account/group", accountId=self.friend.account, tradeGroupId=0)
         for own, other in (("SELL", "BUY"), ("BUY", "SELL")):
             self.friend.order("/api/v3", own, 1, MARK)
             self.customer.order("/api/v3", other, 1, MARK, "IOC")

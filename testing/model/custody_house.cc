@@ -91,7 +91,7 @@ Reason Custody::AdmitOperator(std::span<const std::byte> command, int data_field
   if (new_rows != 0 && CountRows().receipts + new_rows > 64 * PoolOfAccounts()) {
     return EXCHANGE_FULL;
   }
-  if (is_taken && first.action == stamp.action && first.high == high &&
+  if (is_taken && first.action == stamp.action && (first.high == 0 || first.high == high) &&
       first.by != stamp.main_account && first.day + 1 >= today) {
     state_.proposals.erase(place);
     return NONE;

@@ -46,7 +46,7 @@ RejectReason AdmitOperatorAction(EngineState& state, std::span<const std::byte> 
   const bool is_seconded = proposal != nullptr && proposal->result != stamp.main_account &&
                            (proposal->content == Mix(stamp.action, today) ||
                             proposal->content == Mix(stamp.action, today - 1)) &&
-                           high == (high_row == nullptr ? 0 : high_row->result);
+                           (high_row == nullptr || high_row->result == high);
   if (high_row != nullptr) {
     receipts.Erase(high_key);
   }
