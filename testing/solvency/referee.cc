@@ -114,7 +114,7 @@ void Referee::HandlePosting(std::span<const std::byte> event) {
 
 void Referee::EndCommand() {
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
-    // An account that has had a position in between has run out of funds anew.
+    // An account that has had a position in between has run out of funds again.
     was_squatting_[account] =
         was_squatting_[account] && std::ranges::all_of(kPositionKeys, [&](PositionKey key) {
           return books_.traders[account].At(key).lots == 0;
