@@ -26,7 +26,6 @@
 #include "history/store/history_cursor.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
-#include "history/store/order_group.h"
 #include "history/store/store.h"
 #include "testing/support/temporary_directory.h"
 
