@@ -3,11 +3,16 @@
 #pragma once
 // IWYU pragma: always_keep
 
+#include <netinet/udp.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 
 #ifndef MADV_POPULATE_WRITE
 #define MADV_POPULATE_WRITE 23
+#endif
+
+#ifndef UDP_SEGMENT
+#define UDP_SEGMENT 103
 #endif
 
 // Call these through syscall(), because those glibc versions have no wrappers for them either.

@@ -9,6 +9,7 @@
 #include <bit>
 
 #include "base/assert.h"
+#include "base/os/linux_numbers.h"
 #include "base/threads/thread_kind.h"
 #include "sequencer/aeron/jvm/java_machine.h"
 
