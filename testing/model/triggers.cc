@@ -1,12 +1,21 @@
 // docs/matching.md §13.
 #include <algorithm>
+#include <cstdint>
 #include <set>
 #include <tuple>
+#include <utility>
+#include <vector>
 
 #include "base/limits.h"
+#include "protocol/order_attributes.h"
+#include "testing/model/arithmetic.h"
 #include "testing/model/contracts.h"
 #include "testing/model/durable_sessions.h"
+#include "testing/model/event_writer.h"
+#include "testing/model/futures_state.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/session_state.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 
@@ -287,7 +296,11 @@ void ModelEngine::CheckTriggers(Symbol& symbol, std::int64_t trade_price, bool o
     }
     if (order.delta != 0 && !order.HasClientLimit() && !symbol.is_contract) {
       Release(symbol, order, order.leaves);
-      order.price = LimitOf(symbol, order, falls ? -trigger : trigger);
+      const std::int64_t old_price =
+          std::exchange(order.price, LimitOf(symbol, order, falls ? -trigger : trigger));
+      if (LockFor(symbol, order, order.leaves) > LockedIn(symbol, order).free) {
+        order.price = old_price;
+      }
       Lock(symbol, order);
     }
     symbol.next.push_back(id);

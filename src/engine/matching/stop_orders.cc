@@ -1,12 +1,26 @@
 #include "engine/matching/stop_orders.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <span>
 #include <tuple>
 #include <utility>
 
+#include "base/int128.h"
+#include "base/limits.h"
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/book/trail_index.h"
 #include "engine/checks/book_probe.h"
+#include "engine/config/fair_limits.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
+#include "engine/matching/taker.h"
+#include "engine/state/attribute_table.h"
+#include "engine/state/engine_state.h"
 #include "engine/state/order_locks.h"
 
 namespace lockstep {
@@ -38,6 +52,16 @@ Range FindQuietPrices(const AttributeTable& attributes, const Symbol& symbol) {
   return min <= max ? Range{min, static_cast<std::uint64_t>(max - min)} : Range{};
 }
 
+// The highest price at which a buy order's lock and its owner's free balance cover all its lots.
+Int128 AffordablePrice(const EngineState& state, const Symbol& symbol, OrderSlot slot) {
+  const Order& order = state.orders[slot];
+  const std::int64_t lots = state.orders.OpenLots(slot);
+  const Int128 funds = Int128{OwnLock(state.orders, symbol, slot)} +
+                       state.ledger.Of(order.account, symbol.record.quote_asset).free;
+  return order.rounds_once ? funds * symbol.notional_denominator / lots
+                           : funds / lots * symbol.notional_denominator / symbol.notional_numerator;
+}
+
 // The edge of the price band, or for a buy the highest price that its owner can pay for all lots.
 std::int64_t MarketStopLimit(const EngineState& state, const Symbol& symbol, OrderSlot slot) {
   const Order& order = state.orders[slot];
@@ -45,11 +69,7 @@ std::int64_t MarketStopLimit(const EngineState& state, const Symbol& symbol, Ord
   const Int128 last = symbol.record.last_price_ticks;
   Int128 limit = (last * filters.ask_down_ppm + limits::kPpm - 1) / limits::kPpm;
   if (order.side == kBuy) {
-    const Int128 funds = Int128{OwnLock(state.orders, symbol, slot)} +
-                         state.ledger.Of(order.account, symbol.record.quote_asset).free;
-    limit = order.rounds_once ? funds * symbol.notional_denominator / order.leaves_lots
-                              : funds / order.leaves_lots * symbol.notional_denominator /
-                                    symbol.notional_numerator;
+    limit = AffordablePrice(state, symbol, slot);
     if (filters.bid_up_ppm != 0) {
       limit = std::min(limit, last * filters.bid_up_ppm / limits::kPpm);
     }
@@ -258,8 +278,14 @@ void StopOrders::SetPegPrice(const Symbol& symbol, OrderSlot slot) {
 void StopOrders::SetProtectionPrice(const Symbol& symbol, OrderSlot slot, std::int64_t trigger) {
   const Order& order = state_.orders[slot];
   const OrderAttributes attributes = state_.orders.attributes.Of(slot);
-  if (IsMarketType(order.type) || (attributes.peg != 0 && attributes.named_price == 0)) {
-    SetPrice(symbol, slot, ProtectionPrice(symbol, order.side, trigger));
+  if (!IsMarketType(order.type) && (attributes.peg == 0 || attributes.named_price != 0)) {
+    return;
+  }
+  const std::int64_t price = ProtectionPrice(symbol, order.side, trigger);
+  // A list's leg may have begun to trail above the price for which it has locked its funds.
+  if (order.side == kSell || SharesLock(state_.orders, slot) ||
+      price <= AffordablePrice(state_, symbol, slot)) {
+    SetPrice(symbol, slot, price);
   }
 }
 
