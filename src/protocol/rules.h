@@ -138,5 +138,9 @@ inline constexpr std::uint32_t kRulesOfHeldGains = 10;
 inline constexpr std::uint32_t kRulesOfRestrictions = 10;
 // ApproveAction, and a stamp's hash has 128 bits.
 inline constexpr std::uint32_t kRulesOfApprovedActions = 10;
+// An order list locks what its pending legs will need beyond the proceeds of its working order.
+inline constexpr std::uint32_t kRulesOfLegReserves = 10;
+// A customer has a share of the transfers that wait for one cluster.
+inline constexpr std::uint32_t kRulesOfTransferQueues = 10;
 
 }  // namespace lockstep

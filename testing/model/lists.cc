@@ -1,8 +1,21 @@
 // docs/matching.md §14.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
 
+#include "base/limits.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "protocol/order_attributes.h"
+#include "protocol/trailing_record.h"
+#include "testing/model/arithmetic.h"
+#include "testing/model/event_writer.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 
@@ -42,6 +55,19 @@ bool IsPair(const OrderRequest& first, const OrderRequest& second) {
       second.type == sbe::OrderType::LIMIT_MAKER || (second.HasTrigger() && !IsStop(second));
   return IsStop(first) && may_be_second && first.side == second.side &&
          first.quantity == second.quantity;
+}
+
+Wide Capped(Wide amount) { return std::min<Wide>(amount, limits::kMaxAmount); }
+
+// The list's orders with their open quantities. The working order may be off the book as a taker.
+std::vector<OrderRequest> OpenParts(const Symbol& symbol, const OrderList& list,
+                                    const Order& working) {
+  std::vector<OrderRequest> parts;
+  for (std::uint64_t id = list.first_order; id < list.End(); ++id) {
+    const Order& order = id == working.id ? working : symbol.orders.at(id);
+    parts.emplace_back(order).quantity = order.leaves;
+  }
+  return parts;
 }
 
 bool HasEnded(const Order& order) {
@@ -202,15 +228,26 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   if (const Reason reason = CheckList(symbol, request); reason != kPass) {
     return Reject(reason);
   }
-  if (const Reason reason = CheckListPlacement(symbol, request); reason != kPass) {
-    if (reason == INSUFFICIENT_BALANCE && context_.may_transfer && rules_ >= 8) {
-      const OrderRequest& first = request.orders.front();
-      const OrderRequest& last = request.orders.back();
-      const bool last_costs_more =
-          !request.has_working && FundsFor(symbol, last) > FundsFor(symbol, first);
-      return ReportMissingFunds(symbol, last_costs_more ? last : first);
+  const Reason placement = CheckListPlacement(symbol, request);
+  if (context_.may_transfer && rules_ >= 8 &&
+      (placement == kPass || placement == INSUFFICIENT_BALANCE)) {
+    const OrderRequest& first = request.orders.front();
+    const OrderRequest& last = request.orders.back();
+    const Wide now =
+        std::max(FundsFor(symbol, first), request.has_working ? 0 : FundsFor(symbol, last));
+    const Wide later =
+        request.has_working && !request.pays ? ReserveOfLegs(symbol, request.orders) : 0;
+    const bool is_for_legs = first.side != last.side && placement == kPass;
+    const OrderRequest& lacking = is_for_legs ? last : first;
+    const Wide need = is_for_legs               ? later
+                      : first.side != last.side ? now
+                                                : std::max(now, Capped(now + later));
+    if (need > FreeFor(symbol, lacking)) {
+      return ReportShortfall(symbol, lacking.side, need - FreeFor(symbol, lacking));
     }
-    return Reject(reason);
+  }
+  if (placement != kPass) {
+    return Reject(placement);
   }
 
   account_symbols_.insert({context_.account, symbol.id});
@@ -252,6 +289,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   } else {
     symbol.orders.at(first).stage = Stage::kBook;
     Lock(symbol, symbol.orders.at(first));
+    LockReserve(symbol, symbol.orders.at(first));
   }
   const auto report_new = [&](const Order& order) {
     ReportDetails details;
@@ -339,6 +377,66 @@ Wide ModelEngine::LockForLegs(const Symbol& symbol, const OrderList& list) const
   return need;
 }
 
+Wide ModelEngine::LockOfLegsAt(const Symbol& symbol, const std::vector<OrderRequest>& orders,
+                               std::int64_t fill_price) const {
+  Wide need = 0;
+  for (std::size_t i = 1; i < orders.size(); ++i) {
+    Order leg;
+    static_cast<OrderRequest&>(leg) = orders[i];
+    leg.rounds_once = RoundsOnce(symbol);
+    PriceReleasedLeg(symbol, leg, fill_price);
+    need = std::max(need, LockFor(symbol, leg, leg.quantity));
+  }
+  return Capped(need);
+}
+
+Wide ModelEngine::MaxLockWhilePending(const Symbol& symbol, const OrderList& list,
+                                      const Order& working) const {
+  return rules_ < 10 ? LockForLegs(symbol, list)
+                     : LockOfLegsAt(symbol, OpenParts(symbol, list, working), working.price);
+}
+
+Wide ModelEngine::ReserveOfLegs(const Symbol& symbol,
+                                const std::vector<OrderRequest>& orders) const {
+  if (rules_ < 10) {
+    return 0;
+  }
+  const OrderRequest& working = orders.front();
+  const bool buys = working.side == sbe::Side::BUY;
+  const std::vector<std::uint64_t> bids = symbol.InPriority(true);
+  const std::int64_t best_bid = buys || bids.empty() ? 0 : symbol.orders.at(bids.front()).price;
+  const Wide need = LockOfLegsAt(symbol, orders, std::max(working.price, best_bid));
+  if (orders.back().side == working.side) {
+    return need;
+  }
+  Fees fees{symbol.maker_fee_ppm, symbol.taker_fee_ppm};
+  if (const auto account = accounts_.find(context_.account); account != accounts_.end()) {
+    fees = account->second.own_fees.value_or(fees);
+  }
+  const Wide gross = Capped(buys ? Multiply(working.quantity, symbol.base_units_per_lot)
+                                 : symbol.notional.Floor(working.price, working.quantity));
+  const Wide fee = gross * std::max({fees.maker_ppm, fees.taker_ppm, 0}) / limits::kPpm;
+  return std::max<Wide>(need - (gross - fee), 0);
+}
+
+Wide ModelEngine::MissingReserve(Symbol& symbol, const Order& order, std::int64_t reduction) const {
+  const OrderList* list = ListOf(symbol, order);
+  if (list == nullptr || !list->IsWorking(order.id) || list->pays) {
+    return 0;
+  }
+  std::vector<OrderRequest> parts = OpenParts(symbol, *list, order);
+  parts.front().quantity -= reduction;
+  return std::max<Wide>(ReserveOfLegs(symbol, parts) - list->locked, 0);
+}
+
+void ModelEngine::LockReserve(Symbol& symbol, const Order& order) {
+  if (const Wide missing = MissingReserve(symbol, order, 0); missing != 0) {
+    OrderList& list = *ListOf(symbol, order);
+    const Wide free = FreeFor(symbol, symbol.orders.at(list.End() - 1));
+    SetListLock(symbol, list, list.locked + std::min(missing, free));
+  }
+}
+
 void ModelEngine::SetListLock(Symbol& symbol, OrderList& list, Wide amount) {
   if (amount == list.locked) {
     return;
@@ -364,7 +462,8 @@ void ModelEngine::KeepForLegs(Symbol& symbol, const Order& order, Wide received)
     return;
   }
   const Wide kept = list->locked + std::max<Wide>(received, 0);
-  SetListLock(symbol, *list, list->pays ? kept : std::min(kept, LockForLegs(symbol, *list)));
+  SetListLock(symbol, *list,
+              list->pays ? kept : std::min(kept, MaxLockWhilePending(symbol, *list, order)));
 }
 
 // ---- effects of one order on the rest of its list ----
@@ -472,8 +571,11 @@ void ModelEngine::AmendLegs(Symbol& symbol, Order& order, std::int64_t differenc
       }
     }
   }
-  const Wide need = LockForLegs(symbol, list);
-  SetListLock(symbol, list, list.shares ? need : std::min(need, list.locked));
+  SetListLock(symbol, list,
+              list.shares
+                  ? LockForLegs(symbol, list)
+                  : std::min(list.locked, MaxLockWhilePending(symbol, list,
+                                                              symbol.orders.at(list.first_order))));
   for (Order* other : others) {
     ReportAmended(symbol, *other, difference, {});
   }

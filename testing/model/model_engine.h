@@ -271,6 +271,17 @@ class ModelEngine {
   // Returns null if the order is not in an order list.
   [[nodiscard]] OrderList* ListOf(Symbol& symbol, const Order& order) const;
   [[nodiscard]] Wide LockForLegs(const Symbol& symbol, const OrderList& list) const;
+  // These take a working order, and then its pending legs.
+  [[nodiscard]] Wide LockOfLegsAt(const Symbol& symbol, const std::vector<OrderRequest>& orders,
+                                  std::int64_t fill_price) const;
+  [[nodiscard]] Wide ReserveOfLegs(const Symbol& symbol,
+                                   const std::vector<OrderRequest>& orders) const;
+  [[nodiscard]] Wide MaxLockWhilePending(const Symbol& symbol, const OrderList& list,
+                                         const Order& working) const;
+  // Both do nothing unless the order is a working order.
+  [[nodiscard]] Wide MissingReserve(Symbol& symbol, const Order& order,
+                                    std::int64_t reduction) const;
+  void LockReserve(Symbol& symbol, const Order& order);
   // Changes the order list's lock to `amount`.
   void SetListLock(Symbol& symbol, OrderList& list, Wide amount);
   // One leg of an OCO pair takes over the shared lock; ExpireOther then expires the other leg.
@@ -419,6 +430,7 @@ class ModelEngine {
       std::map<std::uint64_t, Transfer> PeerCluster::* kind) const;
   // `freed`: what the command would release before it places the order.
   void ReportMissingFunds(const Symbol& symbol, const OrderRequest& request, Wide freed = 0);
+  void ReportShortfall(const Symbol& symbol, Side side, Wide missing, std::uint64_t order_id = 0);
   // What cancelling the order, and with it its list, releases for an order of `side`.
   [[nodiscard]] Wide FreedByCancel(Symbol& symbol, const Order& cancelled, Side side) const;
   // Writes the query's rows and returns their number.
@@ -476,6 +488,8 @@ class ModelEngine {
 // The implicit limit price of a conditional order: 5 % beyond the trigger, rounded toward it.
 [[nodiscard]] std::int64_t LimitOf(const Symbol& symbol, const OrderRequest& request,
                                    std::int64_t trigger);
+// Prices a pending leg that takes its limit from the last price when its working order is filled.
+void PriceReleasedLeg(const Symbol& symbol, OrderRequest& leg, std::int64_t last_price);
 
 // §4 step 10.
 [[nodiscard]] bool IsClientOrderId(const std::string& text);

@@ -1,8 +1,15 @@
 // docs/matching.md §4.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
 
 #include "base/limits.h"
+#include "protocol/symbol_limits.h"
+#include "testing/model/arithmetic.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 
@@ -405,15 +412,20 @@ Wide ModelEngine::FreedByCancel(Symbol& symbol, const Order& cancelled, Side sid
 
 void ModelEngine::ReportMissingFunds(const Symbol& symbol, const OrderRequest& request,
                                      Wide freed) {
-  const Wide missing = FundsFor(symbol, request) - FreeFor(symbol, request) - freed;
+  ReportShortfall(symbol, request.side,
+                  FundsFor(symbol, request) - FreeFor(symbol, request) - freed);
+}
+
+void ModelEngine::ReportShortfall(const Symbol& symbol, Side side, Wide missing,
+                                  std::uint64_t order_id) {
   if (missing > limits::kMaxAmount) {
-    return Reject(INSUFFICIENT_BALANCE);
+    return Reject(INSUFFICIENT_BALANCE, order_id);
   }
-  const bool buy = request.side == sbe::Side::BUY;
+  const bool buy = side == sbe::Side::BUY;
   events_.FundsMissing(AddressOf(context_.account, 0), buy ? symbol.quote_asset : symbol.base_asset,
                        static_cast<std::int64_t>(missing));
   sessions_.last_shortfall_ns = rules_ >= 9 ? now_ns_ : INT64_MIN;
-  Reject(FUNDS_MISSING);
+  Reject(FUNDS_MISSING, order_id);
 }
 
 std::size_t ModelEngine::OpenOrders(const Symbol& symbol, std::uint64_t account) const {

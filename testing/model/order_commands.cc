@@ -1,12 +1,22 @@
 // docs/matching.md §6, and NewOrder.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <utility>
+#include <vector>
 
 #include "base/limits.h"
 #include "protocol/commands.h"
+#include "protocol/contracts.h"
+#include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 #include "protocol/trailing_record.h"
+#include "testing/model/arithmetic.h"
 #include "testing/model/contracts.h"
+#include "testing/model/event_writer.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 
@@ -332,12 +342,20 @@ void ModelEngine::Shrink(Symbol& symbol, Order& order, std::int64_t new_quantity
   }
 
   const std::int64_t difference = order.quantity - new_quantity;
+  if (const Wide reserve = MissingReserve(symbol, order, difference);
+      reserve != 0 && context_.may_transfer) {
+    const Order& leg = symbol.orders.at(list->End() - 1);
+    if (reserve > FreeFor(symbol, leg)) {
+      return ReportShortfall(symbol, leg.side, reserve - FreeFor(symbol, leg), order.id);
+    }
+  }
   if (!order.has_lock) {
     AmendLegs(symbol, order, difference, new_client_id);
   } else {
     Release(symbol, order, difference);
     order.quantity -= difference;
     order.leaves -= difference;
+    LockReserve(symbol, order);
     ReportAmended(symbol, order, difference, new_client_id);
   }
   RecordOutcome(order);

@@ -49,6 +49,12 @@ std::int64_t LimitOf(const Symbol& symbol, const OrderRequest& request, std::int
   return static_cast<std::int64_t>(std::min<Wide>(std::max(price, step), INT64_MAX));
 }
 
+void PriceReleasedLeg(const Symbol& symbol, OrderRequest& leg, std::int64_t last_price) {
+  if (leg.trigger == 0 && !leg.HasClientLimit()) {
+    leg.price = LimitOf(symbol, leg, TriggerFrom(last_price, leg));
+  }
+}
+
 void ModelEngine::ReadAttributes(const OrderAttributes& attributes, OrderRequest& request) const {
   request.trigger = request.HasTrigger() ? attributes.stop_price : 0;
   request.delta = request.HasTrigger() && rules_ >= 4 ? attributes.trailing_delta : 0;
@@ -405,10 +411,7 @@ void ModelEngine::ReleaseLegs(Symbol& symbol, OrderList& list) {
   std::vector<Order*> legs;
   for (std::uint64_t id = list.first_order + 1; id < list.End(); ++id) {
     legs.push_back(&symbol.orders.at(id));
-    Order& leg = *legs.back();
-    if (leg.trigger == 0 && !leg.HasClientLimit()) {
-      leg.price = LimitOf(symbol, leg, TriggerFrom(symbol.last_trade_price, leg));
-    }
+    PriceReleasedLeg(symbol, *legs.back(), symbol.last_trade_price);
   }
   const bool is_enough = !list.pays || SellReceived(symbol, list, legs);
   const Wide need = LockForLegs(symbol, list);

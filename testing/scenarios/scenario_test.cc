@@ -14,10 +14,14 @@
 #include <utility>
 #include <vector>
 
+#include "base/status.h"
 #include "lockstep_sbe/Reject.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
 #include "protocol/sessions.h"
+#include "protocol/shape.h"
 #include "testing/support/directories.h"
+#include "testing/support/machine.h"
 
 namespace lockstep::testing {
 namespace {
@@ -248,10 +252,10 @@ Pairs Allowed() {
                                           INVALID_SIDE};
   table[TemplateKey<sbe::CancelAllAfter>()] = {UNKNOWN_ACCOUNT, UNKNOWN_COMMAND};
   table[TemplateKey<sbe::AmendOrder>()] = {
-      UNKNOWN_ACCOUNT,          ACCOUNT_DISABLED,   UNKNOWN_SYMBOL,      MARKET_CLOSED,
-      INVALID_CLIENT_ORDER_ID,  UNKNOWN_ORDER,      ORDER_ID_MISMATCH,   INVALID_QUANTITY,
-      AMEND_NOT_A_REDUCTION,    QUANTITY_TOO_SMALL, QUANTITY_NOT_ON_LOT, NOTIONAL_TOO_SMALL,
-      DUPLICATE_CLIENT_ORDER_ID};
+      UNKNOWN_ACCOUNT,           ACCOUNT_DISABLED,   UNKNOWN_SYMBOL,      MARKET_CLOSED,
+      INVALID_CLIENT_ORDER_ID,   UNKNOWN_ORDER,      ORDER_ID_MISMATCH,   INVALID_QUANTITY,
+      AMEND_NOT_A_REDUCTION,     QUANTITY_TOO_SMALL, QUANTITY_NOT_ON_LOT, NOTIONAL_TOO_SMALL,
+      DUPLICATE_CLIENT_ORDER_ID, FUNDS_MISSING};
   table[TemplateKey<sbe::ReplaceOrder>()] = {FUNDS_MISSING,           UNKNOWN_ACCOUNT,
                                              ACCOUNT_DISABLED,        UNKNOWN_SYMBOL,
                                              MARKET_CLOSED,           UNKNOWN_ORDER,

@@ -3,12 +3,31 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <span>
 
+#include "base/int128.h"
+#include "base/time_units.h"
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/book/trail_index.h"
 #include "engine/checks/filter_checks.h"
+#include "engine/checks/leg_funds.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
+#include "engine/matching/taker.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/list_table.h"
+#include "engine/state/new_order.h"
 #include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
 #include "lockstep_sbe/OrderListStatus.h"
+#include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 
@@ -27,6 +46,7 @@ void ContingentOrders::Place(OrderParties& parties, const OrderListRequest& requ
 
   if (request.has_working) {
     state_.ResizeLock(symbol, slots[0], 0, first.leaves_lots);
+    LockLegReserve(slots[0]);
     for (std::size_t index = 1; index < request.count; ++index) {
       reporter_.ReportOrder(symbol, orders[slots[index]],
                             {.type = ExecType::NEW, .status = OrderStatus::PENDING_NEW});
@@ -93,6 +113,10 @@ Int128 ContingentOrders::LegsNeed(const OrderList& list) const {
   return need;
 }
 
+Int128 ContingentOrders::PendingLegsNeed(const OrderList& list) const {
+  return state_.rules() >= kRulesOfLegReserves ? ExpectedLockOfLegs(state_, list) : LegsNeed(list);
+}
+
 void ContingentOrders::SetLock(std::uint32_t list, std::int64_t amount, bool is_shared) {
   const OrderList& locking = state_.orders.lists[list];
   if (amount != locking.locked) {
@@ -105,6 +129,17 @@ void ContingentOrders::SetLock(std::uint32_t list, std::int64_t amount, bool is_
 
 void ContingentOrders::LockForPair(std::uint32_t list) {
   SetLock(list, static_cast<std::int64_t>(LegsNeed(state_.orders.lists[list])), true);
+}
+
+// The list is valid without its reserve, so it takes only what is there.
+void ContingentOrders::LockLegReserve(OrderSlot slot) {
+  if (const std::int64_t missing = MissingLegReserve(state_, slot); missing != 0) {
+    const std::uint32_t at = state_.orders.attributes.ListOf(slot);
+    const OrderList& list = state_.orders.lists[at];
+    const Order& leg = state_.orders[list.LastLeg()];
+    const std::uint32_t asset = state_.symbols[leg.symbol].LockedAsset(leg.side);
+    SetLock(at, list.locked + std::min(missing, state_.ledger.Of(leg.account, asset).free), false);
+  }
 }
 
 void ContingentOrders::Unlock(std::uint32_t list) {
@@ -165,7 +200,7 @@ void ContingentOrders::ReserveForLegs(OrderSlot slot, std::int64_t received) {
   const OrderList& list = orders.lists[at];
   if (at != 0 && list.IsWorking(slot) && orders[list.LastLeg()].side != orders[slot].side) {
     const Int128 total = static_cast<Int128>(list.locked) + std::max<std::int64_t>(received, 0);
-    const Int128 max = list.funds_legs ? Int128{INT64_MAX} : LegsNeed(list);
+    const Int128 max = list.funds_legs ? Int128{INT64_MAX} : PendingLegsNeed(list);
     SetLock(at, static_cast<std::int64_t>(std::min(total, max)), false);
   }
 }
@@ -298,8 +333,9 @@ void ContingentOrders::AmendLegs(OrderSlot slot, std::int64_t reduction,
       shown = orders[leg].stage == Stage::kBook ? old_lots : shown;
     }
   }
-  const auto need = static_cast<std::int64_t>(LegsNeed(list));
-  SetLock(at, list.shares_lock ? need : std::min(need, list.locked), list.shares_lock);
+  const Int128 lock =
+      list.shares_lock ? LegsNeed(list) : std::min<Int128>(PendingLegsNeed(list), list.locked);
+  SetLock(at, static_cast<std::int64_t>(lock), list.shares_lock);
   for (const OrderSlot leg : legs) {
     if (leg != 0 && leg != slot) {
       matcher_.ReportAmended(leg, shown, reduction, {});

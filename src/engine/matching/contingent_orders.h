@@ -52,6 +52,8 @@ class ContingentOrders {
 
   // Locks what the more expensive order of an OCO pair needs.
   void LockForPair(std::uint32_t list);
+  // If the order is a working order, locks what its legs will need beyond its proceeds.
+  [[gnu::noinline]] void LockLegReserve(OrderSlot slot);
   // Returns the list's lock to its owner.
   void Unlock(std::uint32_t list);
 
@@ -59,6 +61,8 @@ class ContingentOrders {
   std::uint32_t Create(OrderParties& parties, const OrderListRequest& request);
   // The largest lock that one of the open legs needs.
   [[nodiscard]] Int128 LegsNeed(const OrderList& list) const;
+  // The most that the list locks while its working order is open.
+  [[nodiscard]] Int128 PendingLegsNeed(const OrderList& list) const;
   // Changes the list's lock to `amount`, in the ledger too.
   void SetLock(std::uint32_t list, std::int64_t amount, bool is_shared);
   void TakeOverLock(OrderSlot slot);

@@ -100,6 +100,9 @@ void Matcher::Amend(OrderSlot slot, std::int64_t reduction, std::string_view cli
     }
     const std::int64_t open_lots = state_.orders.OpenLots(slot);
     state_.ResizeLock(symbol, slot, open_lots + reduction, open_lots);
+    if (order.is_extended) [[unlikely]] {
+      lists_.LockLegReserve(slot);
+    }
     ReportAmended(slot, old_lots, reduction, client_id);
   }
   current_.outcome.RecordOrder(order, CurrentStatus(state_, order));

@@ -3,10 +3,14 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "base/status.h"
 #include "base/time_units.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/BalanceRow.h"
@@ -14,6 +18,7 @@
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
 #include "protocol/rules.h"
@@ -389,6 +394,21 @@ TEST_F(MigrationTest, OrderListsMigrate) {
   EXPECT_EQ(reported(a_, 7), sbe::OrderStatus::CANCELED);
   a_.Order(2, {1, 9}, sbe::Side::BUY, 110, 7);
   EXPECT_EQ(reported(a_, 4), sbe::OrderStatus::FILLED);
+}
+
+TEST_F(MigrationTest, TheReserveOfPendingLegsMigrates) {
+  for (Cluster* const cluster : {&a_, &b_}) {
+    cluster->Send<sbe::ActivateRules>(
+        [](auto& c) { c.rules(kRulesOfLegReserves).knownByAll(kRulesOfLegReserves); });
+  }
+  a_.Bracket(1, {1, 1}, "entry", true);
+  MigrateAll(a_, b_, 1);
+  b_.AddTrader(2);
+
+  // The fee comes out of what the entry buys, and its owner has no free balance on this cluster.
+  b_.Order(2, {1, 2}, sbe::Side::SELL, 95, 10);
+  b_.Order(2, {1, 3}, sbe::Side::BUY, 110, 10);
+  EXPECT_TRUE(b_.sink().First<sbe::Trade>().has_value());
 }
 
 TEST_F(MigrationTest, IcebergsAndAnAuctionMigrate) {
