@@ -30,6 +30,13 @@ constexpr std::uint64_t CommandPlace(std::int64_t log_position, std::uint16_t co
 // TransferOut's mayBeLess since rules 9: also send half of the free balance that would remain.
 inline constexpr std::uint8_t kTransferSplitsRest = 2;
 
+// TransferOut's reserved8: who has started the transfer. A gateway clears it for a customer.
+enum class TransferStarter : std::uint8_t {
+  kCustomer,
+  kOperator,     // since rules 9
+  kCoordinator,  // since rules 10: for a command that waits for the funds
+};
+
 inline constexpr std::size_t kMaxClusterNameBytes = 32;
 
 // 1 to 32 characters of A-Z a-z 0-9 _ - .

@@ -397,6 +397,7 @@ class ModelEngine {
   [[nodiscard]] bool HasRoomForSession(bool is_drop_copy) const;
   [[nodiscard]] bool HasRoomForLinkedAccount() const;
   [[nodiscard]] bool HasRoomForOrders(std::size_t wanted) const;
+  [[nodiscard]] bool HasPlaceInQueue(std::size_t queued, std::uint8_t starter) const;
   [[nodiscard]] bool IsOperatorsCommand(std::span<const std::byte> command) const;
   [[nodiscard]] bool IsClosingOrder(std::span<const std::byte> command);
   // The holder to charge for the request's slots; nullopt if there is no room.

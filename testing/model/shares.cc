@@ -6,8 +6,12 @@
 #include <span>
 
 #include "protocol/commands.h"
+#include "protocol/entry.h"
 #include "protocol/sessions.h"
+#include "testing/model/futures_state.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/session_state.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 namespace {
@@ -91,6 +95,17 @@ bool ModelEngine::HasRoomForOrders(std::size_t wanted) const {
     }
   }
   return FitsShare(held, used, PartWithout(limits_.max_orders, IsSenderFunded() ? 32 : 8));
+}
+
+bool ModelEngine::HasPlaceInQueue(std::size_t queued, std::uint8_t starter) const {
+  std::size_t held = 0;
+  for (const PeerCluster& cluster : clusters_) {
+    for (const auto& [number, transfer] : cluster.open) {
+      held += IsOfSender(transfer.account) ? 1U : 0U;
+    }
+  }
+  return rules_ < 10 || starter == 1 ||
+         (starter == 2 ? held < 64 || held + queued < 2'048 : held < 4 || held + queued < 1'024);
 }
 
 bool ModelEngine::IsOperatorsCommand(std::span<const std::byte> command) const {

@@ -1,9 +1,19 @@
 // docs/matching.md §11.
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <span>
+#include <string>
+#include <vector>
 
 #include "base/limits.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "testing/model/arithmetic.h"
+#include "testing/model/event_writer.h"
 #include "testing/model/model_engine.h"
+#include "testing/model/state.h"
 
 namespace lockstep::model {
 namespace {
@@ -77,7 +87,8 @@ void ModelEngine::TransferOut(std::span<const std::byte> command) {
   if (cluster == nullptr && clusters_.size() >= limits_.max_sources) {
     return Reject(TOO_MANY_SOURCES);
   }
-  if (CountTransfers(&PeerCluster::open) >= limits_.max_accounts) {
+  if (CountTransfers(&PeerCluster::open) >= limits_.max_accounts ||
+      !HasPlaceInQueue(cluster == nullptr ? 0 : cluster->open.size(), codec.reserved8())) {
     return Reject(EXCHANGE_FULL);
   }
   cluster = cluster == nullptr ? &clusters_.emplace_back(target) : cluster;

@@ -1,9 +1,20 @@
 #include "admin/actions/action_commands.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <utility>
 
+#include "base/strong_id.h"
 #include "protocol/commands.h"
+#include "protocol/reference_data.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
 #include "protocol/symbol_parts.h"
+#include "protocol/text/transfer_list.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -189,7 +200,10 @@ AdminCommand AdminCommand::TransferOut(const AssetInfo& asset, std::int64_t amou
                                        const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<sbe::TransferOut>(id);
-  codec.amount(amount).asset(asset.id.value()).reserved8(rules >= kRulesOfTimelines ? 1 : 0);
+  codec.amount(amount).asset(asset.id.value());
+  if (rules >= kRulesOfTimelines) {
+    codec.reserved8(std::to_underlying(TransferStarter::kOperator));
+  }
   codec.putTarget(target);
   command.End(codec);
   return command;

@@ -1,17 +1,27 @@
 #include "admin/actions/transfer_actions.h"
 
 #include <charconv>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "admin/actions/action_commands.h"
+#include "admin/actions/admin_action.h"
 #include "admin/actions/admin_requests.h"
+#include "base/strong_id.h"
 #include "client/routing/partition_view.h"
 #include "client/routing/shortfall_board.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "lockstep_sbe/TransferOut.h"
 #include "lockstep_sbe/TransferState.h"
+#include "protocol/reference_data.h"
+#include "protocol/rules.h"
+#include "protocol/text/json_writer.h"
 #include "protocol/text/shortfall_list.h"
 #include "protocol/text/transfer_list.h"
 #include "protocol/transfers.h"
@@ -120,11 +130,14 @@ AdminAction MakeTransfersOut(const ActionRequest& request, ParameterReader& read
   if (reader.failed()) {
     return {};
   }
+  // Older rules would take any mark for an operator's, which does not wait for a reconciliation.
+  const TransferStarter starter = reader.rules() >= kRulesOfTransferQueues
+                                      ? TransferStarter::kCoordinator
+                                      : TransferStarter::kCustomer;
   AdminAction action;
   for (const WalletShortfall& shortfall : *list) {
-    // Without the operators' mark, so that it waits for a reconciliation like a customer's transfer.
     const auto fill = [&](sbe::TransferOut& codec) {
-      codec.amount(shortfall.units).asset(shortfall.asset);
+      codec.amount(shortfall.units).asset(shortfall.asset).reserved8(std::to_underlying(starter));
       codec.mayBeLess(shortfall.splits ? kTransferSplitsRest : 1).putTarget(target);
     };
     action.steps.push_back({.command = AdminCommand::Of<sbe::TransferOut>(

@@ -1,6 +1,19 @@
 #include "engine/checks/share_checks.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/config/fair_limits.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/state/custody_tables.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/list_table.h"
+#include "engine/state/new_order.h"
+#include "protocol/custody.h"
+#include "protocol/rules.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 
@@ -63,6 +76,23 @@ bool HasShareOfTransfers(const EngineState& state, AccountSlot account) {
       state, account,
       {FairLimit::kTransfers, state.Capacity(Pool::kAccounts), state.transfers.open_count()},
       [&](AccountSlot slot) { return state.customers.Payments(slot).transfers; });
+}
+
+// A cluster receives its transfers in order, so each one delays all later ones. A burst may use a
+// short queue, and a long queue grows by only a few transfers for each customer. The transfers that
+// fund a customer's commands have room beyond its own.
+bool HasShareOfTransferQueue(const EngineState& state, AccountSlot account, std::uint32_t pair,
+                             TransferStarter starter) {
+  if (state.rules() < kRulesOfTransferQueues || starter == TransferStarter::kOperator) {
+    return true;
+  }
+  const bool is_funding = starter == TransferStarter::kCoordinator;
+  const std::uint64_t short_queue = is_funding ? 2'048 : 1'024;
+  const std::uint64_t min_share = is_funding ? 64 : 4;
+  const std::uint64_t queued = pair == 0 ? 0 : state.transfers.PairAt(pair).open.count;
+  const std::uint64_t held = state.customers.Sum(
+      account, [&](AccountSlot slot) { return state.customers.Payments(slot).transfers; });
+  return held < min_share || held + queued < short_queue;
 }
 
 bool HasShareOfWithdrawals(const EngineState& state, AccountSlot account) {

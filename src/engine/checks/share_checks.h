@@ -10,6 +10,7 @@
 #include "engine/book/slots.h"
 #include "engine/config/fair_limits.h"
 #include "engine/state/engine_state.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 
@@ -63,6 +64,10 @@ template <class Table>
                                        std::uint32_t owner, const NetworkName& network,
                                        const AddressPool& pool);
 [[nodiscard]] bool HasShareOfTransfers(const EngineState& state, AccountSlot account);
+// Whether the customer may add a transfer to those that wait for one cluster. `pair` is that
+// cluster's slot, or 0.
+[[nodiscard]] bool HasShareOfTransferQueue(const EngineState& state, AccountSlot account,
+                                           std::uint32_t pair, TransferStarter starter);
 // Requires the custody tables. Also keeps the last receipts for deposits.
 [[nodiscard]] bool HasShareOfWithdrawals(const EngineState& state, AccountSlot account);
 

@@ -81,7 +81,8 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   if (pair == 0 && state_.transfers.pair_count() >= state_.Capacity(Pool::kSources)) {
     return RejectReason::TOO_MANY_SOURCES;
   }
-  if (!HasShareOfTransfers(state_, account)) {
+  if (!HasShareOfTransfers(state_, account) ||
+      !HasShareOfTransferQueue(state_, account, pair, TransferStarter{codec.reserved8()})) {
     return RejectReason::EXCHANGE_FULL;
   }
   ++state_.customers.Payments(account).transfers;

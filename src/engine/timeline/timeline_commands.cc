@@ -65,7 +65,8 @@ bool MustWaitForReconciliation(const TimelineState& timeline, std::span<const st
   }
   switch (id) {
     case sbe::TransferOut::sbeTemplateId():
-      return is_held || Decode<sbe::TransferOut>(command).reserved8() == 0;
+      return is_held || TransferStarter{Decode<sbe::TransferOut>(command).reserved8()} !=
+                            TransferStarter::kOperator;
     case sbe::InternalTransfer::sbeTemplateId():
       return timeline.SuspendsWithdrawals() || timeline.closed_markets != 0;
     default:
