@@ -2,11 +2,20 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <string_view>
 #include <vector>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
+#include "history/api/history.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -25,6 +34,11 @@ ApiError ErrorOf(Reason::Value reason) {
       return MakeError(ErrorKind::kTransferRejected, "this action is disabled on this account");
     case Reason::NOT_RECONCILED:
       return MakeError(ErrorKind::kTransferRejected, "transfers are suspended");
+    case Reason::EXCHANGE_FULL: {
+      ApiError error = MakeError(ErrorKind::kBusy);
+      error.message = "Too many transfers are pending. Please try again once yours have arrived.";
+      return error;
+    }
     case Reason::NONE:
     case Reason::TOO_MANY_SOURCES:
       return MakeError(ErrorKind::kBusy);
