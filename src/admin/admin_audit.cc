@@ -1,6 +1,11 @@
 #include "admin/admin_audit.h"
 
+#include <cstdint>
 #include <utility>
+
+#include "base/status.h"
+#include "gateway/api/api_error.h"
+#include "gateway/audit_lines.h"
 
 namespace lockstep {
 
@@ -16,15 +21,9 @@ void AdminAudit::Conclude(const AuditOutcome& outcome) {
 }
 
 void AdminAudit::RecordRejection(const AuditAttempt& attempt, const ApiError& error) {
-  if (!throttle_.Take(clock_.MonotonicNs())) {
-    ++not_written_;
-    return;
+  if (auto line = rejections_.Members(attempt, error.code, error.message, clock_.MonotonicNs())) {
+    log_.Append(AuditLog::Kind::kNote, std::move(*line), nullptr);
   }
-  log_.Append(AuditLog::Kind::kNote,
-              RejectionMembers(attempt, {.code = error.code,
-                                         .reason = error.message,
-                                         .not_written = std::exchange(not_written_, 0)}),
-              nullptr);
 }
 
 }  // namespace lockstep

@@ -1,9 +1,6 @@
 // Writes the admin API's audit log lines: an operator's intent, its outcome, and requests that were
 // rejected up front.
 //
-// Rejected requests must not fill the disk, so at most kRefusalsPerSecond are logged, and the next
-// line reports how many were skipped.
-//
 // Threads: the trading loop; results are posted to it.
 #pragma once
 
@@ -16,17 +13,15 @@
 #include "gateway/api/api_error.h"
 #include "gateway/audit_lines.h"
 #include "net/io_thread.h"
-#include "net/throttle.h"
 
 namespace lockstep {
 
 class AdminAudit {
  public:
-  static constexpr std::uint32_t kRefusalsPerSecond = 20;
   using Done = std::function<void(const Result<std::uint64_t>&)>;
 
   AdminAudit(AuditLog& log, IoThread& loop, const Clock& clock)
-      : log_(log), loop_(loop), clock_(clock), throttle_(kRefusalsPerSecond) {}
+      : log_(log), loop_(loop), clock_(clock) {}
 
   // Calls `done` with the line number, or with the write error.
   void Announce(const AuditAttempt& attempt, Done done);
@@ -38,8 +33,7 @@ class AdminAudit {
   AuditLog& log_;
   IoThread& loop_;
   const Clock& clock_;
-  Throttle throttle_;
-  std::uint64_t not_written_ = 0;
+  RejectionLines rejections_;
 };
 
 }  // namespace lockstep

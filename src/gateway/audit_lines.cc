@@ -1,5 +1,14 @@
 #include "gateway/audit_lines.h"
 
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/time_units.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -24,15 +33,24 @@ std::string IntentMembers(const AuditAttempt& attempt) {
   return text;
 }
 
-std::string RejectionMembers(const AuditAttempt& attempt, const AuditRejection& rejection) {
+std::optional<std::string> RejectionLines::Members(const AuditAttempt& attempt, int code,
+                                                   std::string_view reason,
+                                                   std::int64_t monotonic_ns) {
+  if (bytes_renewed_ns_ - monotonic_ns >= kNsPerDay || !lines_.HasTokens(monotonic_ns)) {
+    ++not_written_;
+    return std::nullopt;
+  }
+  lines_.Take(1, monotonic_ns);
   std::string text;
   JsonWriter json(text);
   WriteAttempt(json, "ATTEMPT", attempt);
-  json.Field("code", rejection.code);
-  json.Field("reason", rejection.reason);
-  if (rejection.not_written != 0) {
-    json.Field("notWritten", rejection.not_written);
+  json.Field("code", code);
+  json.Field("reason", reason);
+  if (not_written_ != 0) {
+    json.Field("notWritten", std::exchange(not_written_, 0));
   }
+  bytes_renewed_ns_ =
+      std::max(bytes_renewed_ns_, monotonic_ns) + std::ssize(text) * (kNsPerDay / kBytesPerDay);
   return text;
 }
 

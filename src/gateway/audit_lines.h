@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "base/strong_id.h"
+#include "gateway/shares/shared_bucket.h"
 
 namespace lockstep {
 
@@ -19,10 +21,24 @@ struct AuditAttempt {
   std::string_view peer;  // numeric address
 };
 
-struct AuditRejection {
-  int code = 0;
-  std::string_view reason;
-  std::uint64_t not_written = 0;  // earlier rejections that were not logged
+// Any customer's key can cause a rejected attempt, and nothing deletes the audit log. So attempts
+// get a limited number of lines and bytes, and the next line reports how many were skipped.
+//
+// Threads: one.
+class RejectionLines {
+ public:
+  static constexpr std::uint32_t kLinesPerSecond = 20;
+  static constexpr std::int64_t kBytesPerDay = 8 << 20;
+
+  // Returns the line's members, or nothing if the line is skipped.
+  [[nodiscard]] std::optional<std::string> Members(const AuditAttempt& attempt, int code,
+                                                   std::string_view reason,
+                                                   std::int64_t monotonic_ns);
+
+ private:
+  SharedBucket lines_{kLinesPerSecond, kLinesPerSecond};
+  std::int64_t bytes_renewed_ns_ = 0;  // when all of a day's bytes are available again
+  std::uint64_t not_written_ = 0;
 };
 
 struct AuditOutcome {
@@ -35,8 +51,6 @@ struct AuditOutcome {
 };
 
 [[nodiscard]] std::string IntentMembers(const AuditAttempt& attempt);
-[[nodiscard]] std::string RejectionMembers(const AuditAttempt& attempt,
-                                           const AuditRejection& rejection);
 [[nodiscard]] std::string OutcomeMembers(const AuditOutcome& outcome);
 
 }  // namespace lockstep

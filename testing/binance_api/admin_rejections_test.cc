@@ -3,14 +3,20 @@
 #include <gtest/gtest.h>
 #include <sys/mount.h>
 
+#include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <fstream>
+#include <ios>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "admin/admin_audit.h"
 #include "admin/api/admin_endpoint.h"
+#include "gateway/api/shared_loop.h"
+#include "gateway/audit_lines.h"
+#include "net/http_request.h"
 #include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/temporary_directory.h"
 
@@ -237,12 +243,12 @@ TEST(AdminRejections, AuditLinesAreRateLimited) {
   for (int i = 0; i < kSent; ++i) {
     fixture.Signed(kPost, kAccount, "accountId=" + std::to_string(i), fixture.maker);
   }
-  EXPECT_EQ(fixture.AuditLines().size(), AdminAudit::kRefusalsPerSecond);
+  EXPECT_EQ(fixture.AuditLines().size(), RejectionLines::kLinesPerSecond);
   fixture.clock.AdvanceNs(1'000'000'000);
   fixture.Signed(kPost, kAccount, "accountId=1000", fixture.maker);
   EXPECT_THAT(fixture.AuditLines().back(),
               HasSubstr("\"notWritten\":" +
-                        std::to_string(kSent - static_cast<int>(AdminAudit::kRefusalsPerSecond))));
+                        std::to_string(kSent - static_cast<int>(RejectionLines::kLinesPerSecond))));
 }
 
 TEST(AdminRejections, AStorageFailureRejectsNewActionsAndResolvesThoseInFlight) {

@@ -1,8 +1,18 @@
 #include "gateway/sbe/audited_commands.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 
+#include "auth/audit/audit_log.h"
+#include "base/clock.h"
+#include "base/status.h"
+#include "base/strong_id.h"
 #include "gateway/audit_lines.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
@@ -77,8 +87,7 @@ AuditedCommands::AuditedCommands(AuditLog& log, const Clock& clock, NodeId node,
       clock_(clock),
       node_(node),
       post_(std::move(post)),
-      on_announced_(std::move(on_announced)),
-      throttle_(kRefusalsPerSecond) {}
+      on_announced_(std::move(on_announced)) {}
 
 void AuditedCommands::Announce(const Sender& sender, std::span<const std::byte> command) {
   const std::string parameters = CommandJson(command);
@@ -126,16 +135,11 @@ void AuditedCommands::Rejected(std::uint64_t intent, int code, std::string_view 
 
 void AuditedCommands::RecordRejection(const Sender& sender, std::span<const std::byte> command,
                                       int code, std::string_view reason) {
-  if (!throttle_.Take(clock_.MonotonicNs())) {
-    ++not_written_;
-    return;
-  }
   const std::string parameters = CommandJson(command);
-  log_.Append(AuditLog::Kind::kNote,
-              RejectionMembers(
-                  ToAttempt(sender, command, parameters),
-                  {.code = code, .reason = reason, .not_written = std::exchange(not_written_, 0)}),
-              nullptr);
+  if (auto line = rejections_.Members(ToAttempt(sender, command, parameters), code, reason,
+                                      clock_.MonotonicNs())) {
+    log_.Append(AuditLog::Kind::kNote, std::move(*line), nullptr);
+  }
 }
 
 void AuditedCommands::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {

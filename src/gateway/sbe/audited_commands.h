@@ -28,15 +28,13 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "gateway/audit_lines.h"
 #include "gateway/egress_publisher.h"
-#include "net/throttle.h"
 
 namespace lockstep {
 
 class AuditedCommands final : public EventObserver {
  public:
-  static constexpr std::uint32_t kRefusalsPerSecond = 20;
-
   struct Sender {
     SessionId session;
     AccountId account;
@@ -88,8 +86,7 @@ class AuditedCommands final : public EventObserver {
   NodeId node_;
   Post post_;
   OnAnnounced on_announced_;
-  Throttle throttle_;
-  std::uint64_t not_written_ = 0;
+  RejectionLines rejections_;
   std::unordered_map<std::uint64_t, std::deque<SentIntent>> intents_of_session_;  // submitted
   std::vector<Reply> held_;  // replies in the current log entry
 };
