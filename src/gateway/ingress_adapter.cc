@@ -1,9 +1,15 @@
 #include "gateway/ingress_adapter.h"
 
 #include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <utility>
 
 #include "auth/key_store.h"
 #include "base/limits.h"
+#include "base/strong_id.h"
+#include "base/threads/ingress_ring.h"
 #include "gateway/shares/customer_share.h"
 #include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/CommandHeader.h"
@@ -112,9 +118,8 @@ bool IngressAdapter::WouldTakeReserve(std::span<const std::byte> command,
 
 bool IngressAdapter::SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns) {
-  if (WouldTakeReserve(message, origin) ||
-      (shares_ != nullptr && !origin.is_operator && shares_->disk().is_low() &&
-       !shares_->Of(origin.account).AdmitToDisk(message))) {
+  if (WouldTakeReserve(message, origin) || (shares_ != nullptr && !origin.is_operator &&
+                                            !shares_->AdmitsRows(origin.account, message))) {
     return false;
   }
   StampHeader(message, origin, received_ns);

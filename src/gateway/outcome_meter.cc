@@ -1,9 +1,15 @@
 #include "gateway/outcome_meter.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <utility>
+
 #include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
 #include "gateway/shares/customer_share.h"
 #include "gateway/shares/demand.h"
+#include "gateway/shares/reserve_use.h"
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Liquidity.h"
@@ -11,6 +17,8 @@
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SessionEvent.h"
 #include "lockstep_sbe/SessionEventKind.h"
+#include "lockstep_sbe/TransferReport.h"
+#include "lockstep_sbe/TransferState.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -53,6 +61,37 @@ void OutcomeMeter::Settle() {
   }
   useful_commands_ = 0;
   status_reports_ = 0;
+}
+
+void FreeCommandMeter::OnEvent(CustomerShares& shares, std::uint16_t template_id,
+                               std::span<const std::byte> event) {
+  if (template_id == sbe::TransferReport::sbeTemplateId() &&
+      Decode<sbe::TransferReport>(event).stateRaw() == sbe::TransferState::SENT) {
+    if (CustomerShare* const share = shares.Find(AccountId(EventHeaderOf(event).account()))) {
+      share->OnTransferSent();
+    }
+  }
+  if (template_id != sbe::ExecutionReport::sbeTemplateId()) {
+    return;
+  }
+  auto report = Decode<sbe::ExecutionReport>(event);
+  if (report.execTypeRaw() != sbe::ExecType::TRADE) {
+    return;
+  }
+  const AccountId account(report.header().account());
+  if (report.liquidityRaw() == sbe::Liquidity::MAKER) {
+    maker_ = account;
+    has_maker_paid_ = report.fee() > 0;
+    return;
+  }
+  const AccountId maker = std::exchange(maker_, AccountId());
+  if (std::exchange(has_maker_paid_, false) || report.fee() > 0) {
+    for (const AccountId party : {maker, account}) {
+      if (CustomerShare* const share = shares.Find(party)) {
+        share->OnPaidFill();
+      }
+    }
+  }
 }
 
 void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,

@@ -34,6 +34,18 @@ class OutcomeMeter {
   std::optional<std::uint16_t> last_useful_;  // the command's index in this entry
 };
 
+// Settles the customers' free commands for their fills, and for the transfers that fund their orders.
+// Exactly one loop of a node passes it every event of the ring.
+class FreeCommandMeter {
+ public:
+  void OnEvent(CustomerShares& shares, std::uint16_t template_id, std::span<const std::byte> event);
+
+ private:
+  // A fill's maker is reported before its taker, and a fee of either pays for both.
+  AccountId maker_;
+  bool has_maker_paid_ = false;
+};
+
 // Charges fills and FIX status reports to a low disk, because one command can cause thousands.
 // A fill or a cancelled order also shows that a command has not wasted the reserve.
 // Exactly one loop of a node passes it every event of the ring.

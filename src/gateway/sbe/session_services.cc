@@ -1,5 +1,13 @@
 #include "gateway/sbe/session_services.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+
+#include "base/counter.h"
+#include "base/strong_id.h"
+#include "gateway/cluster_membership.h"
 #include "gateway/outcome_meter.h"
 #include "gateway/sbe/session.h"
 #include "lockstep_sbe/BatchEnd.h"
@@ -43,6 +51,9 @@ void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std
   }
   if (meters_disk && shares->disk().is_low()) {
     ChargeEventToDisk(*shares, template_id, message);
+  }
+  if (meters_disk && shares->limits().free_commands_per_day != 0) {
+    free_commands.OnEvent(*shares, template_id, message);
   }
   if (template_id == sbe::BatchEnd::sbeTemplateId()) {
     held_queries.Release();

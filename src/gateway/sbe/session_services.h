@@ -28,6 +28,7 @@
 #include "gateway/gateway_limits.h"
 #include "gateway/held_responses.h"
 #include "gateway/ingress_adapter.h"
+#include "gateway/outcome_meter.h"
 #include "gateway/private_event_store.h"
 #include "gateway/sbe/audited_commands.h"
 #include "gateway/sbe/held_queries.h"
@@ -101,6 +102,7 @@ struct SessionServices final : EventObserver {
   const PacketStore* const feed_packets;
   CustomerShares* const shares;
   const bool meters_disk;
+  FreeCommandMeter free_commands;
   std::set<std::uint32_t> contracts;  // the symbols on which an order can close a position
   std::uint32_t rules = 0;            // the active rules (protocol/rules.h)
   std::int32_t announced_leader = Leadership::kNoLeader;  // last sent to the sessions

@@ -12,6 +12,8 @@ namespace lockstep {
 struct CustomerLimits {
   std::uint64_t orders_per_10_seconds = 0;
   std::uint64_t orders_per_day = 0;
+  // Commands that make history store a row, beyond those that the customer's fees have paid for.
+  std::uint64_t free_commands_per_day = 0;
   // These two apply to each Lane. Overhead is a message that changes no order and no balance.
   std::uint64_t messages_per_second = 0;
   std::uint64_t overhead_per_second = 2'000;

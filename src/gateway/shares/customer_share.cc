@@ -1,13 +1,29 @@
 #include "gateway/shares/customer_share.h"
 
 #include <algorithm>
+#include <atomic>
 #include <bit>
+#include <cstddef>
+#include <cstdint>
 #include <cstring>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <span>
 #include <utility>
+#include <vector>
 
+#include "base/counter.h"
+#include "base/strong_id.h"
+#include "base/threads/ingress_ring.h"
 #include "base/time_units.h"
+#include "gateway/shares/customer_limits.h"
+#include "gateway/shares/demand.h"
+#include "gateway/shares/disk_budget.h"
+#include "gateway/shares/reserve_use.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/permissions.h"
 
 namespace lockstep {
 namespace {
@@ -19,6 +35,11 @@ constexpr std::uint64_t kMinimumPerSecond = 10;
 constexpr std::uint64_t kMinimumBurst = 32;
 // Each session gets a copy of its account's events, so this many sessions double a message's cost.
 constexpr std::uint64_t kSessionsPerMessage = 16;
+// In free commands. A transfer also writes to the other cluster's history and to both audit logs.
+// A user costs nothing to register, so one without funds gets fewer commands.
+constexpr std::uint32_t kPaidFillEarns = 1'000;
+constexpr std::uint32_t kTransferCost = 32;
+constexpr std::uint32_t kUnfundedCost = 16;
 // A funds check is this word, with which no query starts, then the main account and its sub-accounts.
 constexpr std::uint64_t kFundsCheckMark = UINT64_MAX;
 // How long the result of a check is used. A deposit must count soon.
@@ -28,6 +49,11 @@ constexpr std::int64_t kUnfundedForNs = 250 * kNsPerMs;
 std::uint64_t OverdraftPerSecond(const CustomerLimits& limits) {
   const auto [low, high] = std::minmax(limits.messages_per_second, limits.overhead_per_second);
   return low != 0 ? low : high;
+}
+
+// What protects a position has a budget of its own.
+Lane StorageLaneOf(std::span<const std::byte> command) {
+  return AddsMargin(command) ? Lane::kUrgent : LaneOfCommand(command);
 }
 
 // The reader may pass the tail between the two loads of UsedBytes.
@@ -46,7 +72,9 @@ CustomerShare::Budget::Budget(const CustomerLimits& limits, std::uint64_t factor
                                              : limits.overhead_per_second * kBurstSeconds)),
       ring_turns(kRingTurnsPerSecond * factor, kRingTurnBurst * factor),
       overdraft(OverdraftPerSecond(limits) * factor, OverdraftPerSecond(limits) * factor),
-      minimum(kMinimumPerSecond * factor, kMinimumBurst * factor) {}
+      minimum(kMinimumPerSecond * factor, kMinimumBurst * factor),
+      free_commands(limits.free_commands_per_day * factor, limits.free_commands_per_day * factor,
+                    kNsPerDay) {}
 
 CustomerShare::CustomerShare(CustomerShares& all, std::uint64_t factor, AccountId main_account)
     : all_(all),
@@ -182,7 +210,7 @@ bool CustomerShare::AdmitToDisk(std::span<const std::byte> command) {
   if (template_id == sbe::PostPrice::sbeTemplateId() && funds_.load() == Funds::kGranted) {
     return true;
   }
-  const Lane lane = AddsMargin(command) ? Lane::kUrgent : LaneOfCommand(command);
+  const Lane lane = StorageLaneOf(command);
   const std::int64_t now_ns = all_.clock().MonotonicNs();
   ReserveUse& reserve = Reserve(ReservePurposeOf(command));
   if (reserve.IsPaused(all_.disk(), now_ns)) {
@@ -202,6 +230,43 @@ bool CustomerShare::AdmitToDisk(std::span<const std::byte> command) {
   reserve.Take(all_.disk(), now_ns);
   ChargeDisk(lane, std::max(NewOrdersIn(command), 1U));
   return true;
+}
+
+bool CustomerShare::HasFreeCommand(std::span<const std::byte> command) {
+  if (RowsStoredBy(command) == 0 ||
+      Own(StorageLaneOf(command)).free_commands.HasTokens(all_.clock().MonotonicNs())) {
+    return true;
+  }
+  Count(all_.hits(ShareLimit::kDisk));
+  return false;
+}
+
+bool CustomerShare::TakeFreeCommands(std::span<const std::byte> command) {
+  // A durable session cannot take a step back, so it has asked HasFreeCommand before.
+  const bool is_step = ReadMessageHeader(command).template_id == sbe::SessionStep::sbeTemplateId();
+  command = CommandIn(command);
+  const std::uint32_t rows = command.empty() ? 0 : RowsStoredBy(command);
+  if (rows == 0) {
+    return true;
+  }
+  SharedBucket& free_commands = Own(StorageLaneOf(command)).free_commands;
+  const std::int64_t now_ns = all_.clock().MonotonicNs();
+  if (!is_step && !free_commands.HasTokens(now_ns)) {
+    Count(all_.hits(ShareLimit::kDisk));
+    return false;
+  }
+  free_commands.Take(rows * (lacks_funds() ? kUnfundedCost : 1), now_ns);
+  return true;
+}
+
+void CustomerShare::OnPaidFill() {
+  for (const Lane lane : {Lane::kOrdinary, Lane::kUrgent}) {
+    Own(lane).free_commands.Refund(kPaidFillEarns);
+  }
+}
+
+void CustomerShare::OnTransferSent() {
+  Own(Lane::kOrdinary).free_commands.Take(kTransferCost, all_.clock().MonotonicNs());
 }
 
 CustomerShares::CustomerShares(CustomerLimits limits, const KeyStore& keys, const Clock& clock,

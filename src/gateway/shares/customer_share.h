@@ -99,6 +99,14 @@ class CustomerShare {
   // Charges the command to a low disk, or returns false if there is no room for it.
   [[nodiscard]] bool AdmitToDisk(std::span<const std::byte> command);
 
+  // Whether the customer has a free command left, if this command needs one. Counts a hit if not.
+  [[nodiscard]] bool HasFreeCommand(std::span<const std::byte> command);
+  // Takes the free commands that the command needs, or returns false if none is left.
+  [[nodiscard]] bool TakeFreeCommands(std::span<const std::byte> command);
+  // A fill with a fee earns free commands, and a transfer to another cluster costs several.
+  void OnPaidFill();
+  void OnTransferSent();
+
   [[nodiscard]] std::uint64_t factor() const { return factor_; }
   [[nodiscard]] OrderAllowance& orders() { return orders_; }
   [[nodiscard]] CustomerShares& all() const { return all_; }
@@ -117,6 +125,7 @@ class CustomerShare {
     SharedBucket ring_turns;  // while the command ring is congested
     SharedBucket overdraft;
     SharedBucket minimum;  // whatever other customers do
+    SharedBucket free_commands;
     DailyBytes disk;
   };
 
@@ -165,6 +174,12 @@ class CustomerShares {
   [[nodiscard]] RingLoad LoadOf(Lane lane) const;
   // Whether a customer's command would take room that is reserved for more urgent ones.
   [[nodiscard]] bool WouldTakeReserve(AccountId sender, std::span<const std::byte> command) const;
+
+  // Charges what the command stores to its sender, or returns false if the sender has no room.
+  [[nodiscard]] bool AdmitsRows(AccountId sender, std::span<const std::byte> command) {
+    return (limits_.free_commands_per_day == 0 || Of(sender).TakeFreeCommands(command)) &&
+           (!disk_.is_low() || Of(sender).AdmitToDisk(command));
+  }
 
   [[nodiscard]] const CustomerLimits& limits() const { return limits_; }
   [[nodiscard]] DiskBudget& disk() { return disk_; }

@@ -27,6 +27,9 @@
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingChange.h"
+#include "lockstep_sbe/Liquidity.h"
+#include "lockstep_sbe/TransferReport.h"
+#include "lockstep_sbe/TransferState.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 
@@ -278,6 +281,53 @@ TEST(CustomerShareTest, RealCancelsAlwaysHaveRoomInTheReserve) {
     static_cast<void>(node.commands.Read([](auto) { return true; }, SharedNode::kEndless));
     ChargeEventToDisk(node.shares, sbe::ExecutionReport::sbeTemplateId(), event);
   }
+}
+
+TEST(CustomerShareTest, CommandsThatStoreRowsHaveADailyShare) {
+  SharedNode node({.free_commands_per_day = 160, .market_makers = {30}});
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(10), 160);
+  EXPECT_FALSE(node.Submit<sbe::AmendOrder>(11));
+  EXPECT_FALSE(node.Submit<sbe::ReplaceOrder>(11));
+  EXPECT_FALSE(node.Submit<sbe::InternalTransfer>(11));
+  EXPECT_TRUE(node.Submit<sbe::CancelOrder>(10));
+  EXPECT_TRUE(node.Submit<sbe::CancelAllAfter>(10));
+  EXPECT_TRUE(node.Submit<sbe::NewOrder>(10, true));
+  std::array<std::byte, 120> margin{};
+  Encode<sbe::ChangeHolding>(margin.data(), margin.size())
+      .change(sbe::HoldingChange::MARGIN)
+      .value(1);
+  EXPECT_TRUE(node.shares.AdmitsRows(AccountId(10), margin));
+
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(30), 1'600);
+  node.Unfunded(20);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(20), 10);
+  node.clock.AdvanceNs(kNsPerDay / 4);
+  EXPECT_EQ(node.Fill<sbe::TransferOut>(10), 40);
+}
+
+TEST(CustomerShareTest, AFillWithAFeeEarnsFreeCommandsAndATransferCostsSome) {
+  SharedNode node({.free_commands_per_day = 2'000});
+  FreeCommandMeter meter;
+  std::array<std::byte, 512> event{};
+  const auto fill = [&](std::int64_t taker_fee) {
+    auto report = Encode<sbe::ExecutionReport>(event.data(), event.size());
+    report.execType(sbe::ExecType::TRADE).liquidity(sbe::Liquidity::MAKER).fee(0);
+    report.header().account(11);
+    meter.OnEvent(node.shares, sbe::ExecutionReport::sbeTemplateId(), event);
+    report.liquidity(sbe::Liquidity::TAKER).fee(taker_fee).header().account(20);
+    meter.OnEvent(node.shares, sbe::ExecutionReport::sbeTemplateId(), event);
+  };
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(11) + node.Fill<sbe::NewOrder>(20), 4'000);
+  fill(0);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(11) + node.Fill<sbe::NewOrder>(20), 0);
+  fill(1);
+  Encode<sbe::TransferReport>(event.data(), event.size())
+      .state(sbe::TransferState::SENT)
+      .header()
+      .account(20);
+  meter.OnEvent(node.shares, sbe::TransferReport::sbeTemplateId(), event);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(11), 1'000);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(20), 1'000 - 32);
 }
 
 TEST(CustomerShareTest, MarginCanBeAddedAtTheReserve) {

@@ -1,5 +1,9 @@
 #include "gateway/shares/demand.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
 #include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/Side.h"
@@ -10,13 +14,18 @@
 
 namespace lockstep {
 
+std::span<const std::byte> CommandIn(std::span<const std::byte> message) {
+  if (ReadMessageHeader(message).template_id != sbe::SessionStep::sbeTemplateId()) {
+    return message;
+  }
+  const SessionStep step = DecodeSessionStep(message);
+  return step.kind == StepKind::EXECUTE ? step.payload : std::span<const std::byte>();
+}
+
 Lane LaneOfCommand(std::span<const std::byte> command) {
-  if (ReadMessageHeader(command).template_id == sbe::SessionStep::sbeTemplateId()) {
-    const SessionStep step = DecodeSessionStep(command);
-    if (step.kind != StepKind::EXECUTE) {
-      return Lane::kUrgent;  // the session's cancels wait behind this step
-    }
-    command = step.payload;
+  command = CommandIn(command);
+  if (command.empty()) {
+    return Lane::kUrgent;  // the session's cancels wait behind this step
   }
   switch (ReadMessageHeader(command).template_id) {
     case sbe::CancelOrder::sbeTemplateId():
@@ -62,6 +71,20 @@ std::uint32_t NewOrdersIn(std::span<const std::byte> command) {
     }
     default:
       return 0;
+  }
+}
+
+std::uint32_t RowsStoredBy(std::span<const std::byte> command) {
+  switch (ReadMessageHeader(command).template_id) {
+    case sbe::AmendOrder::sbeTemplateId():
+    case sbe::ReplaceOrder::sbeTemplateId():
+    case sbe::ChangeHolding::sbeTemplateId():
+    case sbe::TransferOut::sbeTemplateId():
+    case sbe::InternalTransfer::sbeTemplateId():
+    case sbe::RequestWithdrawal::sbeTemplateId():
+      return 1;
+    default:
+      return NewOrdersIn(command);
   }
 }
 

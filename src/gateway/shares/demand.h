@@ -26,11 +26,15 @@ inline constexpr Demand kSubscriptionDemand = {Lane::kRead, 2};
 inline constexpr Demand kBulkReadDemand = {Lane::kRead, 32};
 
 // These all require a command that has passed the shape check.
+// The command that a durable session's step executes, or none. Any other command is its own result.
+[[nodiscard]] std::span<const std::byte> CommandIn(std::span<const std::byte> message);
 [[nodiscard]] Lane LaneOfCommand(std::span<const std::byte> command);
 // Whether the order can only reduce a position, if its symbol is a contract.
 [[nodiscard]] bool ClaimsToClose(std::span<const std::byte> command);
 // Whether the command moves money into an isolated position or the futures wallet.
 [[nodiscard]] bool AddsMargin(std::span<const std::byte> command);
 [[nodiscard]] std::uint32_t NewOrdersIn(std::span<const std::byte> command);
+// How many orders, changes or payments the command may add to history. A cancel adds none.
+[[nodiscard]] std::uint32_t RowsStoredBy(std::span<const std::byte> command);
 
 }  // namespace lockstep

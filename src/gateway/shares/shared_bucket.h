@@ -20,9 +20,10 @@ class SharedBucket {
   static constexpr std::int64_t kMaxDebtNs = 5 * kNsPerSecond;
 
   // A rate of 0 means no limit.
-  SharedBucket(std::uint64_t per_second, std::uint64_t burst)
-      : token_ns_(per_second == 0 ? 0 : kNsPerSecond / static_cast<std::int64_t>(per_second)),
-        burst_ns_(token_ns_ * static_cast<std::int64_t>(burst)) {}
+  SharedBucket(std::uint64_t rate, std::uint64_t burst, std::int64_t period_ns = kNsPerSecond)
+      : token_ns_(rate == 0 ? 0 : period_ns / static_cast<std::int64_t>(rate)),
+        burst_ns_(token_ns_ * static_cast<std::int64_t>(burst)),
+        max_debt_ns_(std::max(kMaxDebtNs, period_ns / 1'000)) {}
 
   [[nodiscard]] bool HasTokens(std::int64_t now_ns) const {
     return token_ns_ == 0 ||
@@ -33,7 +34,7 @@ class SharedBucket {
     const std::int64_t step_ns = StepOf(now_ns);
     Update([&](std::int64_t full_at_ns) {
       return std::min(std::max(full_at_ns, step_ns) + tokens * token_ns_,
-                      step_ns + burst_ns_ + kMaxDebtNs);
+                      step_ns + burst_ns_ + max_debt_ns_);
     });
   }
 
@@ -56,6 +57,7 @@ class SharedBucket {
 
   const std::int64_t token_ns_;
   const std::int64_t burst_ns_;
+  const std::int64_t max_debt_ns_;
   std::atomic<std::int64_t> full_at_ns_{0};
 };
 

@@ -107,6 +107,7 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
   return {
       {"customers", "orders_per_10_seconds", count(customers.orders_per_10_seconds, 0, kMaxRate)},
       {"customers", "orders_per_day", count(customers.orders_per_day, 0, 1'000 * kMaxRate)},
+      {"customers", "free_commands_per_day", count(customers.free_commands_per_day, 0, kMaxRate)},
       {"customers", "messages_per_second", count(customers.messages_per_second, 0, kMaxRate)},
       {"customers", "overhead_per_second", count(customers.overhead_per_second, 0, kMaxRate)},
       {"customers", "ring_percent", count(customers.ring_percent, 0, 50)},

@@ -66,7 +66,7 @@ class Venue:
         self._kill()
         is_cluster = len(self.nodes) > 1
         # How full this machine's disk is must not matter.
-        settings = shipped_settings("node.toml" if is_cluster else "exchange.toml") | {"customers.disk_reserve_mib": 0} | self.changes | (changes or {})
+        settings = shipped_settings("node.toml" if is_cluster else "exchange.toml") | {"customers.disk_reserve_mib": 0, "customers.free_commands_per_day": 0} | self.changes | (changes or {})
         self.promised = shipped_settings("exchange.toml") | settings
         for member, node in enumerate(self.nodes):
             own = settings | (unpromised or {}) | self._addresses(node) | (self._membership(member) if is_cluster else {})

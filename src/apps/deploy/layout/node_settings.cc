@@ -63,6 +63,7 @@ finance_collects_alone = false
 [customers]
 {}orders_per_10_seconds = 5000
 orders_per_day = 5000000
+free_commands_per_day = 200000
 messages_per_second = 1000
 overhead_per_second = 500
 sessions = 64

@@ -7,6 +7,11 @@
 #include <utility>
 
 #include "base/counter.h"
+#include "base/strong_id.h"
+#include "base/threads/event_ring.h"
+#include "gateway/cluster_counters.h"
+#include "gateway/fix/session/fix_counters.h"
+#include "gateway/ingress_adapter.h"
 #include "gateway/shares/demand.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
@@ -52,9 +57,11 @@ bool Services::CountWrite(bool is_written) {
 }
 
 bool Services::LacksDiskRoom(AccountId account, std::span<const std::byte> command) const {
-  return shares != nullptr && shares->disk().is_low() &&
-         LaneOfCommand(command) == Lane::kOrdinary &&
-         !shares->Of(account).HasDiskRoom(Lane::kOrdinary);
+  return shares != nullptr &&
+         ((shares->disk().is_low() && LaneOfCommand(command) == Lane::kOrdinary &&
+           !shares->Of(account).HasDiskRoom(Lane::kOrdinary)) ||
+          (shares->limits().free_commands_per_day != 0 &&
+           !shares->Of(account).HasFreeCommand(command)));
 }
 
 std::int64_t Services::PositionToRead() const {
