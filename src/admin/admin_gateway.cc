@@ -102,6 +102,7 @@ class AdminGateway::Impl final : public HttpHandler {
         second_operator_(deps.second_operator),
         trading_(deps.trading),
         partition_(deps.partition),
+        allows_max_position_per_cluster_(deps.customers.allows_max_position_per_cluster),
         points_(deps.timeline, deps.trading),
         authorization_(deps.keys, deps.clock),
         in_flight_(deps.shared.in_flight),
@@ -280,7 +281,8 @@ class AdminGateway::Impl final : public HttpHandler {
                                .account = call.identity.account,
                                .main_account = keys_.MainAccountOf(call.identity.account),
                                .received_ns = call.received_ns,
-                               .partition = partition_},
+                               .partition = partition_,
+                               .allows_max_position_per_cluster = allows_max_position_per_cluster_},
                               reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {
@@ -342,6 +344,7 @@ class AdminGateway::Impl final : public HttpHandler {
   const SecondOperatorRule second_operator_;
   IoThread& trading_;
   const PartitionView* const partition_;
+  const bool allows_max_position_per_cluster_;
   PointGate points_;
   GatewayCounters counters_;
   Authorization authorization_;

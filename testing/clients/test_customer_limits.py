@@ -95,6 +95,33 @@ def test_all_ports_and_sub_accounts_share_one_order_limit(tmp_path: Path) -> Non
             assert len(rest.signed("GET", "/api/v3/openOrders")) == left
 
 
+def test_orders_that_never_trade_use_up_the_free_commands_and_a_fill_renews_them(tmp_path: Path) -> None:
+    with start(tmp_path, "[customers]\nfree_commands_per_day = 20\n") as exchange:
+        maker = exchange.rest("maker")
+        answers = [signed(maker, "POST", "/api/v3/order", **BID).json() for _ in range(22)]
+        assert answers[-1]["code"] == -1008
+        with BinaryClient(exchange.binary_address, exchange.keys["maker"]) as client:
+            assert error_of(client.ask(binary_bid())[-1]) == "BACK_PRESSURED"
+        with exchange.session("maker") as session:
+            session.send("D", fix_bid(False))
+            assert "share of the disk" in session.expect("8")[58]
+        maker.signed("DELETE", "/api/v3/order", symbol="BTCUSDT", orderId=answers[0]["orderId"])
+        exchange.rest("taker").signed("POST", "/api/v3/order", **BID | {"side": "SELL"})
+        wait_until(lambda: signed(maker, "POST", "/api/v3/order", **BID).ok)
+
+
+@pytest.mark.parametrize(("options", "settings", "is_refused"), [
+    (("--coordinator", "embedded"), "max_position_per_cluster = false", True), (("--coordinator", "embedded"), "", False), ((), "max_position_per_cluster = false", False)])
+def test_a_max_position_is_refused_where_other_clusters_could_evade_it(tmp_path: Path, options: tuple[str, ...], settings: str, is_refused: bool) -> None:
+    with start(tmp_path, f"[customers]\n{settings}\n", *options) as exchange:
+        operator = exchange.rest("admin")
+        wait_until(lambda: signed(operator, "PUT", "/admin/v1/symbol/filters", symbol="BTCUSDT", maxPosition=0).ok)
+        new_symbol = {"symbol": "ETHBTC", "baseAsset": "ETH", "quoteAsset": "BTC", "priceScale": 4, "quantityScale": 4} | ({"cluster": "A", "symbolId": 9} if options else {})
+        for answer in (signed(operator, "PUT", "/admin/v1/symbol/filters", symbol="BTCUSDT", maxPosition=5),
+                       signed(operator, "POST", "/admin/v1/symbol", **new_symbol, maxPosition=5)):
+            assert (not answer.ok, "max_position_per_cluster" in answer.text) == (is_refused, is_refused), answer.text
+
+
 @pytest.mark.parametrize("settings", ["[limits]\norders_per_10_seconds = 100000\norders_per_day = 200000000\n",
                                       "[limits]\norders_per_day = 1\n[customers]\norders_per_day = 0\n"])
 def test_an_installation_can_keep_its_order_limits_to_http(tmp_path: Path, settings: str) -> None:

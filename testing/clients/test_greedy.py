@@ -158,5 +158,6 @@ def test_memory_that_keeps_growing_is_found() -> None:
 
 
 def test_each_limit_of_a_customer_is_taken_out() -> None:
-    """test_customer_limits.py takes out the limit of an embedded Auth service."""
-    assert {name for name in shipped_settings("exchange.toml") if name.startswith("customers.") and "market_maker" not in name} <= {*LIMITS, "customers.auth_changes_per_hour", "customers.trade_moves_funds"}
+    """test_customer_limits.py covers the limits that no tactic reaches."""
+    elsewhere = {f"customers.{name}" for name in ("auth_changes_per_hour", "free_commands_per_day", "max_position_per_cluster", "trade_moves_funds")}
+    assert {name for name in shipped_settings("exchange.toml") if name.startswith("customers.") and "market_maker" not in name} <= {*LIMITS, *elsewhere}

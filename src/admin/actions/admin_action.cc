@@ -1,9 +1,15 @@
 #include "admin/actions/admin_action.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "admin/actions/account_actions.h"
+#include "admin/actions/action_commands.h"
 #include "admin/actions/admin_enum_names.h"
+#include "admin/actions/admin_error.h"
 #include "admin/actions/admin_json.h"
 #include "admin/actions/admin_requests.h"
 #include "admin/actions/custody_actions.h"
@@ -11,6 +17,11 @@
 #include "admin/actions/migration_actions.h"
 #include "admin/actions/timeline_routes.h"
 #include "admin/actions/transfer_actions.h"
+#include "admin/api/admin_endpoint.h"
+#include "base/strong_id.h"
+#include "gateway/api/parameter_reader.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -35,9 +46,23 @@ AdminAction MakeCreateAsset(const ActionRequest& request, ParameterReader& reade
   return action;
 }
 
+// An engine sees only its own wallets, so a transfer to another cluster would evade the limit. A
+// limit that the symbol already has may stay.
+void CheckMaxPosition(const ActionRequest& request, ParameterReader& reader,
+                      const SymbolRules& rules, std::int64_t old_lots) {
+  const std::int64_t lots = rules.filters.limits.max_position;
+  if (request.partition != nullptr && !request.allows_max_position_per_cluster && lots != 0 &&
+      lots != old_lots) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kInvalidDefinition,
+                               "maxPosition cannot count balances on other clusters. To accept "
+                               "that, set [customers] max_position_per_cluster = true"));
+  }
+}
+
 AdminAction MakeCreateSymbol(const ActionRequest& request, ParameterReader& reader,
                              const ReferenceData& reference) {
   const NewSymbol symbol = ReadNewSymbol(reader, reference);
+  CheckMaxPosition(request, reader, symbol.rules, 0);
   if (reader.failed()) {
     return {};
   }
@@ -82,6 +107,9 @@ AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& read
 
 AdminAction MakeRules(const ActionRequest& request, ParameterReader& reader,
                       const RulesRequest& parsed) {
+  if (parsed.symbol != nullptr) {
+    CheckMaxPosition(request, reader, parsed.rules, parsed.symbol->filters.limits.max_position);
+  }
   if (reader.failed()) {
     return {};
   }

@@ -76,6 +76,7 @@ struct ActionRequest {
   AccountId main_account;  // identifies the operator, who may have several accounts
   std::int64_t received_ns = 0;
   const PartitionView* partition = nullptr;  // null: there are no other clusters
+  bool allows_max_position_per_cluster = true;
 };
 
 // Builds a single-command action, without a response writer.

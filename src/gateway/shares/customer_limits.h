@@ -29,6 +29,8 @@ struct CustomerLimits {
   std::uint64_t disk_reserve_mib = 0;       // see DiskBudget
   std::uint64_t auth_changes_per_hour = 0;  // in an embedded Auth service
   bool shares_market_streams = false;       // an address holds at most half of them
+  // Whether an exchange of several clusters accepts a maxPosition, which counts only one of them.
+  bool allows_max_position_per_cluster = true;
 };
 
 }  // namespace lockstep

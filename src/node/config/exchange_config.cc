@@ -3,15 +3,27 @@
 #include <toml++/toml.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <iterator>
+#include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "base/clock.h"
+#include "base/status.h"
 #include "base/time_units.h"
+#include "gateway/gateway_limits.h"
+#include "gateway/rate_limit/rate_limits.h"
+#include "gateway/shares/customer_limits.h"
 #include "net/address.h"
+#include "net/web/allowed_origins.h"
+#include "net/web/internal_addresses.h"
 #include "node/config/settings_file.h"
 #include "node/config/value_readers.h"
 #include "sequencer/aeron/jvm/aeron_jars.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
 
 namespace lockstep {
 namespace {
@@ -117,6 +129,8 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
       {"customers", "auth_changes_per_hour", count(customers.auth_changes_per_hour, 0, kMaxRate)},
       {"customers", "share_market_streams", setting::Flag(customers.shares_market_streams)},
       {"customers", "trade_moves_funds", setting::Flag(binary.trade_moves_funds)},
+      {"customers", "max_position_per_cluster",
+       setting::Flag(customers.allows_max_position_per_cluster)},
       {"customers", "market_makers", setting::AccountIds(customers.market_makers)},
       {"customers", "market_maker_factor", count(customers.market_maker_factor, 1, 10'000)},
       {"limits", "binary_connections", count(binary.max_connections, 16, 1'000'000)},

@@ -7,12 +7,15 @@
 #include <array>
 #include <cerrno>
 #include <sstream>
+#include <string>
 #include <string_view>
 #include <type_traits>
 
+#include "apps/deploy/layout/layout.h"
 #include "apps/deploy/layout/service_texts.h"
 #include "apps/deploy/layout/table_reader.h"
 #include "base/os/posix_file.h"
+#include "base/status.h"
 #include "base/strings.h"
 #include "node/config/exchange_config.h"
 #include "node/config/settings_file.h"
@@ -70,6 +73,7 @@ sessions = 64
 unread_mib = 96
 disk_reserve_mib = 1024
 share_market_streams = true
+max_position_per_cluster = false
 
 [timelines]
 close_markets = true
