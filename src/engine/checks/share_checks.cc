@@ -83,7 +83,8 @@ bool HasShareOfTransfers(const EngineState& state, AccountSlot account) {
 // fund a customer's commands have room beyond its own.
 bool HasShareOfTransferQueue(const EngineState& state, AccountSlot account, std::uint32_t pair,
                              TransferStarter starter) {
-  if (state.rules() < kRulesOfTransferQueues || starter == TransferStarter::kOperator) {
+  if (state.rules() < kRulesOfTransferQueues || !state.Has(FairLimit::kTransfers) ||
+      starter == TransferStarter::kOperator) {
     return true;
   }
   const bool is_funding = starter == TransferStarter::kCoordinator;
