@@ -28,6 +28,7 @@
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
@@ -54,6 +55,9 @@ class HttpApiReply final : public ApiReply {
     reply.body = std::move(response.body);
     if (response.retry_after_s != 0) {
       reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
+    }
+    if (response.is_decided.value_or(false) && response.status != kHttpOk) {
+      reply.headers.emplace_back(kDecidedHeader, "true");
     }
     if (response.is_csv) {
       reply.content_type = kCsvContentType;

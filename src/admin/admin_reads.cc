@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -114,10 +117,29 @@ void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
 }
 
 void AdminReads::Transfers(const ApiCall& call, ParameterReader& reader) {
+  constexpr std::chrono::milliseconds kMaxWait{500};  // well below a relay's timeout
   const std::string cluster(reader.Optional("cluster").value_or(""));
+  const bool waits = reader.Boolean("awaitShortfalls").value_or(false);
   if (!ValidateParameters(call, reader)) {
     return;
   }
+  if (!waits || partition_ == nullptr) {
+    return SendTransfers(call, cluster);
+  }
+  const auto held = std::make_shared<std::optional<ApiCall>>(call);
+  const auto review = [this, cluster, weak = std::weak_ptr(held)](bool is_due) {
+    const auto waiting = weak.lock();
+    if (waiting && *waiting && (is_due || partition_->shortfalls().Poll(clock_.WallNs()))) {
+      SendTransfers(*std::exchange(*waiting, std::nullopt), cluster);
+    }
+  };
+  partition_->shortfalls().Listen(held,
+                                  [this, review] { loop_.Post([review] { review(false); }); });
+  loop_.After(kMaxWait, [held, review] { review(true); });
+  review(false);
+}
+
+void AdminReads::SendTransfers(const ApiCall& call, const std::string& cluster) {
   if (!queries_.QueryTransfers(
           AccountId(), cluster, call.received_ns, [this, call](const QueryResponse& result) {
             TransferList list = result.transfers;

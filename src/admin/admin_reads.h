@@ -44,6 +44,7 @@ class AdminReads {
   void FeeTiers(const ApiCall& call, ParameterReader& reader) const;
   void Audit(const ApiCall& call, ParameterReader& reader);
   void Transfers(const ApiCall& call, ParameterReader& reader);
+  void SendTransfers(const ApiCall& call, const std::string& cluster);
   void Migrations(const ApiCall& call, ParameterReader& reader);
   // `rows` holds the engine's migration state for the symbol.
   void History(const ApiCall& call, SymbolId symbol, std::string_view place, MigrationRows rows);

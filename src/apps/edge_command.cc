@@ -27,6 +27,10 @@ void AddEdgeCommand(CLI::App& root, int& exit_code) {
   edge.add_flag("--share-market-streams", config->shares_market_streams,
                 "Let one address hold at most half of the market streams")
       ->envname("LOCKSTEP_SHARE_MARKET_STREAMS");
+  edge.add_flag(
+          "--whole-responses", config->has_whole_responses,
+          "Fail a merged response if any cluster fails, unless the client asks for a partial one")
+      ->envname("LOCKSTEP_WHOLE_RESPONSES");
   edge.add_option("--gateway-loops", config->gateway_loops,
                   "Number of threads each for requests and for market streams; default: half of "
                   "the cores")

@@ -1,6 +1,7 @@
 #include "engine/queries.h"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -26,6 +27,7 @@
 #include "engine/state/current_command.h"
 #include "engine/state/ledger.h"
 #include "engine/state/migration_table.h"
+#include "engine/state/order_locks.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/transfer_table.h"
 #include "engine/timeline/timeline_facts.h"
@@ -139,6 +141,10 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
       return QueryOpenOrders(after, rows);
     case kBalances:
       return QueryBalances();
+    case kWallet:
+      QueryBalances();
+      WriteFrozenLocks();
+      return QueryTransfers({}, 0, rows);
     case kReference:
       return {.rows = WriteDefinitions()};
     case kAccount:
@@ -232,6 +238,33 @@ QuerySummary Queries::QueryBalances() {
     }
   }
   return summary;
+}
+
+void Queries::WriteFrozenLocks() {
+  const OrderTable& orders = state_.orders;
+  for (std::uint32_t at = 1; at <= state_.migrations.count(); ++at) {
+    const SymbolMigration& migration = state_.migrations[at];
+    if (migration.role != sbe::SymbolRole::FROZEN) {
+      continue;
+    }
+    const SymbolSlot slot = state_.symbols.Find(migration.symbol);
+    const Symbol& symbol = state_.symbols[slot];
+    const std::uint32_t pair = orders.pairs.Find(current_.parties.account, slot);
+    if (orders.pairs[pair].open_count == 0) {
+      continue;
+    }
+    std::array<Balance, 2> locks{};
+    for (PairCursor cursor{{FirstOrderAfter(orders, pair, kSell, 0, 0),
+                            FirstOrderAfter(orders, pair, kBuy, 0, 0)}};
+         !cursor.IsAtEnd();) {
+      const OrderSlot order = cursor.Take(orders);
+      locks[orders[order].side & 1U].locked += AttributedLock(orders, symbol, order);
+    }
+    for (const std::uint8_t side : {kBuy, kSell}) {
+      events_.WriteBalanceRow(current_.context.account, state_.assets[symbol.LockedAsset(side)].id,
+                              locks[side & 1U], migration.symbol);
+    }
+  }
 }
 
 // Writes the clusters, then their open and refused transfers. Only transfers count for `max_rows`.

@@ -38,6 +38,8 @@ class Queries {
   QuerySummary QueryOrder(std::uint64_t order_id, std::string_view client_id);
   QuerySummary QueryOpenOrders(std::uint64_t after, std::uint32_t max_rows);
   QuerySummary QueryBalances();
+  // Writes two BalanceRows for each frozen symbol in which the account has orders.
+  void WriteFrozenLocks();
   QuerySummary QueryTransfers(std::string_view cluster, std::uint64_t after,
                               std::uint32_t max_rows);
   void ReportStatus(OrderSlot slot);

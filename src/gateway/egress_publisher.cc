@@ -211,6 +211,10 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
 void EgressPublisher::Hold(std::uint16_t template_id, std::span<const std::byte> message) {
   const sbe::EventHeader header = EventHeaderOf(message);
   const sbe::ReplyHeader reply = ReplyHeaderOf(message);
+  if (template_id == sbe::TransferReport::sbeTemplateId() && !held_.empty()) {
+    PrivateEvent& last = held_.back().event;
+    last.is_transfer = last.is_transfer || last.command_index == header.commandIndex();
+  }
   const bool numbered = reply.privateSequence() != 0;
   const std::uint64_t origin_session =
       reply.originNode() == node_.value() ? reply.originSession() : 0;

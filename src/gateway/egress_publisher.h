@@ -43,6 +43,7 @@ struct PrivateEvent {
   AccountId account;
   std::uint64_t private_sequence;  // 0: not numbered
   std::span<const std::byte> framed;
+  bool is_transfer = false;  // a BalanceUpdate for a transfer between clusters
 
   [[nodiscard]] std::span<const std::byte> message() const {
     return framed.subspan(kFrameHeaderBytes);

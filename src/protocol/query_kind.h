@@ -35,6 +35,7 @@ enum class QueryKind : std::uint8_t {
   kShortfalls = 25,  // as kUncredited, with only the shortfalls
   // afterOrderId counts the accounts to skip, orderId is a known revision, and symbol the day.
   kTerms = 30,
+  kWallet = 31,  // carries the account: its balances, its locks in frozen symbols and its transfers
 };
 
 }  // namespace lockstep

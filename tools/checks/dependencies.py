@@ -40,7 +40,7 @@ LIBRARIES = {
     "gateway/rate_limit": "net net/web protocol gateway gateway/api",
     "gateway/ledger": "net protocol history gateway gateway/api",
     "gateway/binance": "net protocol market_data market_data/streams history history/liabilities client/routing auth gateway gateway/streams gateway/api "
-                       "gateway/rate_limit gateway/ledger",
+                       "gateway/rate_limit gateway/ledger gateway/funding",
     "gateway/fix/codec": "protocol",
     "gateway/fix/session": "net protocol market_data client/routing auth gateway gateway/fix/codec",
     "gateway/fix/market": "protocol market_data client/routing auth gateway gateway/fix/codec gateway/fix/session",

@@ -1,17 +1,27 @@
 #include "admin/actions/transfer_actions.h"
 
+#include <algorithm>
 #include <charconv>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "admin/actions/action_commands.h"
+#include "admin/actions/admin_action.h"
 #include "admin/actions/admin_requests.h"
+#include "base/strong_id.h"
+#include "base/time_units.h"
 #include "client/routing/partition_view.h"
 #include "client/routing/shortfall_board.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "lockstep_sbe/TransferOut.h"
 #include "lockstep_sbe/TransferState.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/shortfall_list.h"
 #include "protocol/text/transfer_list.h"
 #include "protocol/transfers.h"
@@ -132,8 +142,17 @@ AdminAction MakeTransfersOut(const ActionRequest& request, ParameterReader& read
                             .account = AccountId(shortfall.account)});
   }
   action.tolerates_rejects = true;
-  action.write_response = [](JsonWriter& json, const Outcomes& outcomes) {
+  action.write_response = [request, list = *list](JsonWriter& json, const Outcomes& outcomes) {
+    auto shortfall = list.begin();
     json.ObjectsField("results", outcomes, [&](const StepOutcome& outcome) {
+      if (outcome.count == 0 && request.partition != nullptr &&
+          request.partition->shortfalls().WasInTransit(
+              shortfall->account, shortfall->asset,
+              request.received_ns -
+                  std::clamp<std::int64_t>(shortfall->searched_ms, 0, INT32_MAX) * kNsPerMs)) {
+        json.Field("inTransit", true);
+      }
+      ++shortfall;
       json.Field("number", outcome.transfer.number);
       json.Field("next", outcome.transfer.next);
       json.Field("units", outcome.count);

@@ -4,9 +4,15 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <cstdint>
 #include <set>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "base/ascii.h"
+#include "base/status.h"
 #include "net/address.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_reader.h"
@@ -301,6 +307,7 @@ std::string ToJson(const NodeReports& reports) {
       json.Field("term", report.term);
       json.Field("appliedPosition", report.applied_position);
       json.Field("ageMs", report.age_ms);
+      json.Field("rules", report.rules);
     });
   });
 }
@@ -323,6 +330,7 @@ Result<NodeReports> ParseNodeReports(std::string_view json) {
                                    .term = one.Number("term"),
                                    .applied_position = one.Number("appliedPosition"),
                                    .age_ms = one.Number("ageMs")});
+          one.Take("rules", reports.nodes.back().rules);
         });
         return Status::Ok();
       });

@@ -112,14 +112,16 @@ struct NodeReport {
   std::int64_t term = 0;
   std::int64_t applied_position = 0;  // position in the log
   std::int64_t age_ms = -1;           // time since its last response; -1: it has never responded
+  std::uint32_t rules = 0;            // in force; 0: unknown
 
   friend bool operator==(const NodeReport&, const NodeReport&) = default;
 };
 
 // {"version":…,"epoch":…,"mapMayBeOld":…,"exchangeInfoVersion":…,"nodes":[…]}
 struct NodeReports {
-  std::uint64_t version = 0;  // changes with a role, a term, `epoch` or `exchange_info_version`
-  std::uint64_t epoch = 0;    // epoch of the map
+  std::uint64_t version =
+      0;  // changes with a role, a term, rules, `epoch` or `exchange_info_version`
+  std::uint64_t epoch = 0;  // epoch of the map
   // The Coordinator cannot reach its store, so another Coordinator may have a newer map.
   bool map_may_be_old = false;
   std::uint64_t exchange_info_version = 0;  // version of the merged exchangeInfo

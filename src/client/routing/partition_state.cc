@@ -1,7 +1,13 @@
 #include "client/routing/partition_state.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
 #include <utility>
+#include <vector>
+
+#include "client/routing/partition_map.h"
 
 namespace lockstep {
 
@@ -21,6 +27,14 @@ const PlacedSymbol* PartitionState::FindSymbol(std::string_view name) const {
 const PlacedSymbol* PartitionState::FindSymbol(std::uint32_t id) const {
   const auto found = by_id_.find(id);
   return found == by_id_.end() ? nullptr : found->second;
+}
+
+std::uint32_t PartitionState::RulesOf(std::string_view cluster) const {
+  std::uint32_t rules = 0;
+  for (const NodeReport& report : parts_.nodes) {
+    rules = report.cluster == cluster ? std::max(rules, report.rules) : rules;
+  }
+  return rules;
 }
 
 bool PartitionState::IsDown(std::string_view cluster) const {

@@ -41,6 +41,8 @@ class PartitionState {
 
   // Whether every node of the cluster was polled and none responded.
   [[nodiscard]] bool IsDown(std::string_view cluster) const;
+  // The newest rules that a node of the cluster has reported; 0 if none has.
+  [[nodiscard]] std::uint32_t RulesOf(std::string_view cluster) const;
 
  private:
   struct TextHash {

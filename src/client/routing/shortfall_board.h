@@ -3,13 +3,18 @@
 //
 // A wallet (an account and an asset) has one fetch at a time, which all its orders share. Nothing
 // here is replicated: a lost fetch ends by its timeout. All times are the node's wall clock.
+//
+// A search can miss funds that are on their way between two clusters. So each leader remembers the
+// wallets that it is transferring from, and such a search is repeated.
 // Threads: any.
 #pragma once
 
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -36,18 +41,29 @@ class ShortfallBoard {
   static constexpr std::size_t kMaxRemembered = 16'384;
   static constexpr std::size_t kMaxTaken = 150;  // at a time: a node accepts bodies of up to 64 KiB
 
+  // After kArrived, an order may have its funds, and is worth another attempt.
   enum class Progress : std::uint8_t { kUnderWay, kArrived, kFailed };
+  // Whether a search that began before the shortfall may refuse it.
+  enum class Search : std::uint8_t { kRecent, kFresh };
 
   // Whether the partition map has other clusters.
   [[nodiscard]] bool has_sources() const { return has_sources_.load(std::memory_order_relaxed); }
   void set_has_sources(bool has_sources) { has_sources_ = has_sources; }
 
+  // Calls `changed` after each new and each ended fetch, on any thread, while `owner` exists.
+  // `changed` must not use this object.
+  void Listen(std::weak_ptr<const void> owner, std::function<void()> changed);
+
   // ---- for the gateways ----
 
   // Returns the id of the fetch to wait for. At a limit the id is 0, whose progress is kFailed.
   [[nodiscard]] std::uint64_t Post(std::uint64_t account, std::uint32_t asset, std::int64_t units,
-                                   std::int64_t now_ns);
-  [[nodiscard]] Progress ProgressOf(std::uint64_t id, std::int64_t now_ns);
+                                   std::int64_t now_ns, Search search = Search::kRecent);
+  // A search that began before `fresh_after_ns` does not count as failed.
+  [[nodiscard]] Progress ProgressOf(std::uint64_t id, std::int64_t now_ns,
+                                    std::int64_t fresh_after_ns = 0);
+  // This cluster has opened a transfer, or has ended one. Call it from one loop only.
+  void OnTransfer(std::uint64_t account, std::uint32_t asset, bool has_opened, std::int64_t now_ns);
 
   // ---- for a Coordinator's requests ----
 
@@ -56,26 +72,45 @@ class ShortfallBoard {
   // Hands each shortfall out once, so two Coordinators do not both fetch it.
   [[nodiscard]] std::vector<WalletShortfall> Take(std::int64_t now_ns);
   void End(std::uint64_t id, bool has_arrived);
+  // Whether the wallet has had a transfer open since `since_ns`.
+  [[nodiscard]] bool WasInTransit(std::uint64_t account, std::uint32_t asset,
+                                  std::int64_t since_ns);
 
  private:
+  using Wallet = std::pair<std::uint64_t, std::uint32_t>;  // account and asset
   enum class Stage : std::uint8_t { kPosted, kTaken, kArrived, kEmpty };
   struct Fetch {
     WalletShortfall shortfall;
     std::int64_t posted_ns = 0;
+    std::int64_t taken_ns = INT64_MAX;
     Stage stage = Stage::kPosted;
 
     // Whether the wallet's next shortfall shares this fetch's result.
-    [[nodiscard]] bool IsCurrent(std::int64_t now_ns) const;
+    [[nodiscard]] bool IsCurrent(std::int64_t now_ns, Search search) const;
+  };
+  struct Outflow {
+    std::size_t open = 0;
+    std::int64_t changed_ns = 0;
+  };
+  struct Listener {
+    std::weak_ptr<const void> owner;
+    std::function<void()> changed;
   };
 
-  // Both require the lock.
+  // These require the lock.
+  void Notify() const;
+  [[nodiscard]] bool HasOutflow(const Wallet& wallet, std::int64_t since_ns) const;
+  void ForgetOldest();
   void Expire(std::int64_t now_ns);
   [[nodiscard]] bool HasRoom(std::uint64_t account, bool is_repeated) const;
 
   std::atomic<bool> has_sources_{false};
   std::mutex mutex_;
-  std::map<std::uint64_t, Fetch> fetches_;                            // by id, and so by age
-  std::map<std::pair<std::uint64_t, std::uint32_t>, Fetch*> latest_;  // by account and asset
+  std::map<std::uint64_t, Fetch> fetches_;  // each wallet's latest, by id, and so by age
+  std::map<Wallet, Fetch*> latest_;
+  std::map<Wallet, Outflow> outflows_;  // each is kept for at least kMemoryNs after its last change
+  std::int64_t swept_ns_ = 0;
+  std::vector<Listener> listeners_;
   std::uint64_t last_id_ = 0;
   std::uint64_t last_taken_id_ = 0;  // all later fetches are kPosted
   bool is_attended_ = true;

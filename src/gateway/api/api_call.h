@@ -46,6 +46,10 @@ struct ApiResponse {
   std::string allow = {};      // as in ApiError
   bool is_csv = false;         // the body is CSV instead of JSON
   std::string next_page = {};  // the cursor of a paged response; empty on the last page
+  // Whether the log decided the response. Otherwise another copy of the request may have executed.
+  // Empty for a request that has submitted no command.
+  std::optional<bool> is_decided = std::nullopt;
+  std::string crossings = {};  // for an edge: crossings.h
 };
 
 [[nodiscard]] inline ApiResponse ErrorResponse(const ApiError& error) {
@@ -100,9 +104,10 @@ struct ApiCall {
   std::string_view id = {};
   std::int64_t received_ns = 0;  // wall clock
   bool microseconds = false;     // the unit of timestamps in the response
-  // Only an edge sets these three (cluster_routing.h).
+  // Only an edge sets these four (cluster_routing.h).
+  bool is_relayed = false;
   bool wants_part = false;
-  bool may_transfer = false;
+  bool wants_crossings = false;
   std::shared_ptr<const FundsFetch> fetch = nullptr;
   std::shared_ptr<ApiReply> reply;
   const void* websocket = nullptr;  // identifies the connection; null for REST

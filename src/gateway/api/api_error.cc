@@ -2,6 +2,8 @@
 
 #include <array>
 #include <cstddef>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include "auth/key_hold.h"
@@ -122,10 +124,6 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kHmacLogon, 400, -4056, "HMAC_SHA256 API key is not supported."},
     {ErrorKind::kTransferRejected, 400, -5010, "Asset transfer fail: {}."},
     {ErrorKind::kTransferTooLarge, 400, -5013, "Asset transfer failed: insufficient balance"},
-    // A 5xx status keeps this response out of the cache. 503 would tell the edge to try another
-    // node.
-    {ErrorKind::kFundsElsewhere, 500, -2010,
-     "Account has insufficient balance for requested action."},
     {ErrorKind::kNotFound, 404, -1000, "No such endpoint."},
     {ErrorKind::kMethodNotAllowed, 405, -1000, "This endpoint does not support this method."},
 }};

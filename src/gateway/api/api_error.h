@@ -91,7 +91,6 @@ enum class ErrorKind : std::uint8_t {
   kHmacLogon,                  // -4056
   kTransferRejected,           // -5010 {reason}
   kTransferTooLarge,           // -5013
-  kFundsElsewhere,             // -2010, for an edge, which can fetch the funds and resend the order
   kNotFound,                   // 404: no such endpoint
   kMethodNotAllowed,           // 405: the path exists, but not with this method
 };

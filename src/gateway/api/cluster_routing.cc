@@ -2,8 +2,19 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "base/strings.h"
+#include "client/routing/partition_map.h"
+#include "client/routing/partition_state.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/parameters.h"
+#include "net/http_request.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/transfers.h"
@@ -49,10 +60,15 @@ std::map<std::string, std::vector<std::string>> SymbolsByCluster(std::string_vie
   return by_cluster;
 }
 
-bool FundsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters) {
-  return IsFuturesWalletTransfer(endpoint, parameters) &&
-         FindValue(parameters, "type") ==
-             (endpoint.id == EndpointId::kTransfer ? "MAIN_UMFUTURE" : "1");
+bool MayNeedFunds(const Endpoint& endpoint, const Parameters& parameters) {
+  if (IsFuturesWalletTransfer(endpoint, parameters)) {
+    return FindValue(parameters, "type") ==
+           (endpoint.id == EndpointId::kTransfer ? "MAIN_UMFUTURE" : "1");
+  }
+  return endpoint.id == EndpointId::kApplyWithdrawal ||
+         endpoint.id == EndpointId::kSubAccountTransfer ||
+         (endpoint.security == Security::kTrade && !IsFutures(endpoint) &&
+          endpoint.method == HttpMethod::kPost && endpoint.id != EndpointId::kCancelAllAfter);
 }
 
 const PartitionCluster& FindWalletCluster(const Parameters& parameters, const PartitionMap& map) {

@@ -1,5 +1,5 @@
 // What nodes and edges must agree on when there are several clusters: which cluster serves a
-// request, and how an edge fetches the funds for an order.
+// request, and the headers that they exchange.
 //
 // Threads: pure.
 #pragma once
@@ -26,21 +26,12 @@ namespace lockstep {
 [[nodiscard]] std::map<std::string, std::vector<std::string>> SymbolsByCluster(
     std::string_view list, const PartitionState& state);
 
-// Returns whether the request transfers funds from the spot balance into the futures wallet.
-[[nodiscard]] bool FundsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters);
-
 // Returns the partition map's name for the contract whose cluster serves the request, or for any
 // contract if the request names none. Empty for a spot request, and if any cluster can serve it.
 // `state` may be null.
 [[nodiscard]] std::optional<std::string> FindRoutingContract(const Endpoint& endpoint,
                                                              const Parameters& parameters,
                                                              const PartitionState* state);
-
-// Returns whether the endpoint withdraws funds or pays a sub-account. An edge funds both.
-[[nodiscard]] constexpr bool PaysOut(const Endpoint& endpoint) {
-  return endpoint.id == EndpointId::kApplyWithdrawal ||
-         endpoint.id == EndpointId::kSubAccountTransfer;
-}
 
 // Returns whether the endpoint concerns payments or a statement, and so belongs to one cluster.
 [[nodiscard]] constexpr bool IsWalletEndpoint(const Endpoint& endpoint) {
@@ -59,24 +50,48 @@ namespace lockstep {
 [[nodiscard]] const PartitionCluster& FindWalletCluster(const Parameters& parameters,
                                                         const PartitionMap& map);
 
-// Returns whether the endpoint is a command on a spot market, which an edge may have to fund.
-[[nodiscard]] constexpr bool TradesSpot(const Endpoint& endpoint) {
-  return endpoint.security == Security::kTrade && !IsFutures(endpoint);
+// Returns whether the endpoint shows an account's spot balances.
+[[nodiscard]] constexpr bool ShowsBalances(const Endpoint& endpoint) {
+  return endpoint.id == EndpointId::kAccount || endpoint.id == EndpointId::kUserAssets ||
+         endpoint.id == EndpointId::kCoins;
 }
 
-// Headers that an edge sends to a node. With the first, an underfunded order gets a response with
-// the missing amount, and may be resent. With the second, the node does not place the order but
-// transfers the account's funds: "B USDT 250000000" sends up to that many units to cluster B. The
-// signed order is the user's authorization for the transfer. On the WebSocket API, the request's
-// members "mayTransfer" and "fetch" have the same meaning.
-inline constexpr std::string_view kMayTransferHeader = "X-Lockstep-May-Transfer";
-inline constexpr std::string_view kFetchHeader = "X-Lockstep-Fetch";
+// The value of Via in a request that an edge or a Coordinator relays (RFC 9110 §7.6.3).
+inline constexpr std::string_view kViaRelay = "1.1 lockstep";
+
+// "true" or "false" in the response to a command: see ApiResponse::is_decided.
+inline constexpr std::string_view kDecidedHeader = "X-Lockstep-Decided";
+
+// In a request, asks for the cluster's crossings (crossings.h). In a response, gives their length:
+// they precede the body. On the WebSocket API, requests and responses have the member "crossings".
+inline constexpr std::string_view kCrossingsHeader = "X-Lockstep-Crossings";
+// A method of the WebSocket API that reads the balances and the crossings of `account`, which the
+// connection must have subscribed to. Otherwise its result is null.
+inline constexpr std::string_view kStreamBalancesMethod = "userDataStream.balances";
 
 // With this header, any cluster responds to a request for a list of payments with its own part:
 //     {"skip":10,"limit":5,"depth":15,"times":[…],"rows":[…]}
 // The part has the cluster's newest `depth` rows, and their creation times in nanoseconds. The edge
 // merges the parts, and takes the page that `skip` and `limit` select from the newest `depth` rows.
 inline constexpr std::string_view kPartHeader = "X-Lockstep-Part";
+
+// ---- nodes and edges of release 0.4, whose leaders fetch no funds for REST or the WebSocket API ----
+
+// Returns whether the cluster is known to have no such node: it has reported rules 10.
+[[nodiscard]] inline bool FetchesOwnFunds(const PartitionState& state, std::string_view cluster) {
+  constexpr std::uint32_t kRulesOfFundedRequests = 10;
+  return state.RulesOf(cluster) >= kRulesOfFundedRequests;
+}
+
+// Returns whether such a node may report that the request lacks funds.
+[[nodiscard]] bool MayNeedFunds(const Endpoint& endpoint, const Parameters& parameters);
+
+// With the first header, such a node responds to an underfunded request with the missing amount, and
+// allows a retry. With the second, a node does not execute the request, but transfers the account's
+// funds: "B USDT 250000000" sends up to that many units to cluster B, unless B has rules 10. On the
+// WebSocket API, the request's members "mayTransfer" and "fetch" have the same meaning.
+inline constexpr std::string_view kMayTransferHeader = "X-Lockstep-May-Transfer";
+inline constexpr std::string_view kFetchHeader = "X-Lockstep-Fetch";
 
 struct FundsFetch {
   std::string to;  // the target cluster

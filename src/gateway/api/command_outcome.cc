@@ -1,14 +1,18 @@
 #include "gateway/api/command_outcome.h"
 
 #include <algorithm>  // IWYU pragma: keep
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
 #include <utility>
 
 #include "base/limits.h"
 #include "gateway/event_headers.h"
+#include "history/api/history.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/CancelAllReport.h"
-#include "lockstep_sbe/FundsMissing.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/PaymentReport.h"
@@ -16,6 +20,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/TransferReport.h"
+#include "protocol/custody.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 
@@ -102,9 +107,6 @@ void CommandOutcome::Add(std::uint16_t template_id, std::span<const std::byte> m
     }
   } else if (template_id == sbe::CancelAllReport::sbeTemplateId()) {
     cancelled_count = Decode<sbe::CancelAllReport>(message).cancelledCount();
-  } else if (template_id == sbe::FundsMissing::sbeTemplateId()) {
-    auto event = Decode<sbe::FundsMissing>(message);
-    missing = {.asset = AssetId(event.asset()), .units = event.missing()};
   } else if (template_id == sbe::TransferReport::sbeTemplateId()) {
     auto report = Decode<sbe::TransferReport>(message);
     transfer = {.number = report.number(),

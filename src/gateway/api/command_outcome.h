@@ -32,12 +32,6 @@ struct ReplayedRequest {
   sbe::RejectReason::Value cancel_reason = sbe::RejectReason::NONE;  // for a cancelReplace
 };
 
-// The amount by which the free balance falls short for an order.
-struct MissingFunds {
-  AssetId asset;
-  std::int64_t units = 0;
-};
-
 struct SentTransfer {
   std::uint64_t number = 0;
   std::int64_t amount = 0;
@@ -62,7 +56,6 @@ struct CommandOutcome {
   std::uint64_t execution_id = 0;  // for an amend
   std::vector<sbe::RejectReason::Value> rejects;
   std::optional<ReplayedRequest> replayed;
-  std::optional<MissingFunds> missing;  // if set, an edge may resend the order
   std::optional<SentTransfer> transfer;
   std::optional<ChangedPosition> position_change;
   bool has_posted_price = false;

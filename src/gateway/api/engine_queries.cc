@@ -198,6 +198,10 @@ bool EngineQueries::QueryBalances(AccountId account, std::int64_t received_ns, D
   return Submit(account, {.kind = QueryKind::kBalances}, received_ns, std::move(done));
 }
 
+bool EngineQueries::QueryWallet(AccountId account, std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kWallet}, received_ns, std::move(done));
+}
+
 bool EngineQueries::QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
                                std::int64_t received_ns, Done done) {
   return Submit(account,
@@ -314,10 +318,14 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
   switch (event.template_id) {
     case sbe::BalanceRow::sbeTemplateId(): {
       auto row = Decode<sbe::BalanceRow>(event.message());
-      auto& balances =
-          response.accounts.empty() ? response.balances : response.accounts.back().balances;
-      balances.push_back(
-          {.asset = AssetId(row.asset()), .free = row.free(), .locked = row.locked()});
+      const AssetBalance balance{
+          .asset = AssetId(row.asset()), .free = row.free(), .locked = row.locked()};
+      if (const SymbolId symbol(row.header().symbol()); !symbol.IsNone()) {
+        response.frozen_locks.emplace_back(symbol, balance);
+      } else {
+        (response.accounts.empty() ? response.balances : response.accounts.back().balances)
+            .push_back(balance);
+      }
       break;
     }
     case sbe::AccountTerms::sbeTemplateId(): {
@@ -412,6 +420,7 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.rows = end.rows();
       response.more = end.more() != 0;
       response.time_ns = end.header().timestampNs();
+      response.private_sequence = end.reply().privateSequence();
       response.transfers.more = response.more;
       response.migration.more = response.more;
       response.migration.position = end.header().position();

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "base/strong_id.h"
@@ -199,6 +200,8 @@ struct QueryResponse {
   std::vector<AccountRow> accounts;
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
   AccountProfileInfo profile;          // returned with the balances
+  std::vector<std::pair<SymbolId, AssetBalance>> frozen_locks;
+  std::uint64_t private_sequence = 0;  // the account's latest
   std::optional<StoredOrder> order;
   sbe::AccountStatus::Value account_status = sbe::AccountStatus::NONE;
   std::uint32_t rows = 0;
@@ -233,6 +236,8 @@ class EngineQueries final : public EgressSession {
 
   // Sets `balances` and `profile`.
   [[nodiscard]] bool QueryBalances(AccountId account, std::int64_t received_ns, Done done);
+  // The same, and sets `frozen_locks` and `transfers` as they are at that moment.
+  [[nodiscard]] bool QueryWallet(AccountId account, std::int64_t received_ns, Done done);
   // Sets `order`.
   [[nodiscard]] bool QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
                                 std::int64_t received_ns, Done done);

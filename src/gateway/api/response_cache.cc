@@ -2,14 +2,20 @@
 
 #include <algorithm>
 #include <bit>
+#include <cstddef>
+#include <cstdint>
 #include <cstring>
+#include <memory>
 #include <new>
+#include <optional>
 #include <string>
 #include <type_traits>
 
 #include "base/assert.h"
 #include "base/os/fork_memory.h"
 #include "base/os/large_buffer.h"
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
 
 namespace lockstep {
 
@@ -23,6 +29,7 @@ struct ResponseCache::Record {
   std::uint32_t retry_after_s;
   std::uint16_t status;
   bool has_order_counts;
+  bool is_decided;
 };
 
 namespace {
@@ -69,7 +76,8 @@ std::optional<ApiResponse> ResponseCache::Find(const RequestKey& key) const {
                          .order_counts = record.has_order_counts
                                              ? std::optional(record.order_counts)
                                              : std::nullopt,
-                         .retry_after_s = record.retry_after_s};
+                         .retry_after_s = record.retry_after_s,
+                         .is_decided = record.is_decided};
     }
   }
   return std::nullopt;
@@ -92,7 +100,8 @@ void ResponseCache::Store(const RequestKey& key, const ApiResponse& response,
                                    .text_bytes = static_cast<std::uint32_t>(response.body.size()),
                                    .retry_after_s = response.retry_after_s,
                                    .status = static_cast<std::uint16_t>(response.status),
-                                   .has_order_counts = response.order_counts.has_value()};
+                                   .has_order_counts = response.order_counts.has_value(),
+                                   .is_decided = response.is_decided.value_or(false)};
   std::memcpy(record + 1, response.body.data(), response.body.size());
   end_ = offset + bytes;
   ++size_;

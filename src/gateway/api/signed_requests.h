@@ -93,6 +93,7 @@ class SignedRequests {
     const Waiters waiters = Release(*request);
     requests_.Remove(request);
     if (IsFinal(response)) {
+      response.is_decided = true;
       Store(key, response);
     }
     SendToAll(waiters, std::move(response));

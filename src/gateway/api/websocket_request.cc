@@ -4,6 +4,7 @@
 #include <rapidjson/reader.h>
 
 #include <cstddef>
+#include <cstdint>
 
 #include "protocol/text/json_writer.h"
 
@@ -79,8 +80,8 @@ class RequestHandler {
       request_.method = text;
       return token == Token::kString;
     }
-    if (depth_ == 1 && key_ == "mayTransfer") {
-      request_.may_transfer = text == "true";
+    if (depth_ == 1 && key_ == "crossings") {
+      request_.wants_crossings = text == "true";
     } else if (depth_ == 1 && key_ == "fetch") {
       request_.fetch = text;
     }

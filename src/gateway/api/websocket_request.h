@@ -15,7 +15,7 @@ struct WebSocketRequest {
   std::string method;
   Parameters parameters;
   // Only an edge sends these two members (cluster_routing.h).
-  bool may_transfer = false;
+  bool wants_crossings = false;
   std::string fetch;
 };
 

@@ -9,11 +9,13 @@
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
+#include "gateway/api/crossings.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/signed_text.h"
+#include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/cross_loop_reply.h"
 #include "gateway/binance/futures/documented_parameters.h"
 #include "gateway/binance/owner_loops.h"
@@ -46,6 +48,24 @@ LeaderRouter::Need RoutingNeed(const Endpoint& endpoint, const Parameters& param
 bool NeedsOwnerLoop(const Endpoint& endpoint) {
   return IsCommand(endpoint.security) || endpoint.id == EndpointId::kOrderRateLimit;
 }
+
+// Adds the cluster's crossings to a response that has none.
+class CrossingsReply final : public ApiReply {
+ public:
+  CrossingsReply(std::shared_ptr<ApiReply> reply, GatewayState& state)
+      : reply_(std::move(reply)), state_(state) {}
+
+  void Send(ApiResponse response) override {
+    if (response.crossings.empty() && response.status < kHttpUnavailable) {
+      response.crossings = ToJson(state_.migrations.Report(state_.reference, state_.partition));
+    }
+    reply_->Send(std::move(response));
+  }
+
+ private:
+  const std::shared_ptr<ApiReply> reply_;
+  GatewayState& state_;
+};
 
 }  // namespace
 
@@ -81,6 +101,9 @@ std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reade
 
 void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
                   const CredentialHeaders& headers) {
+  if (call.wants_crossings) {
+    call.reply = std::make_shared<CrossingsReply>(std::move(call.reply), parts_.state);
+  }
   if (IsFutures(*call.endpoint)) {
     if (const auto error = NormalizeFuturesParameters(call.endpoint->id, parameters)) {
       call.Reject(*error);

@@ -3,23 +3,30 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/binance/common/endpoint_group.h"
 #include "gateway/binance/futures/documented_parameters.h"
 #include "gateway/rate_limit/request_weight.h"
 #include "gateway/shares/customer_share.h"
+#include "protocol/contracts.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
-
-// Only this error's details go into a batch's response: they tell an edge the shortfall.
-constexpr unsigned kFundsElsewhereStatus = 500;
 
 // Collects the responses to the orders of one batch.
 struct BatchResponses {
@@ -34,12 +41,9 @@ void SendAll(BatchResponses& batch) {
     batch.call.reply->Send(std::move(batch.parts.front()));
     return;
   }
-  ApiResponse response{.status = 200, .body = "["};
-  for (ApiResponse& part : batch.parts) {
-    if (part.status == kFundsElsewhereStatus && !part.details.empty()) {
-      part.body.back() = ',';
-      part.body.append(part.details).push_back('}');
-    }
+  ApiResponse response{.status = 200, .body = "[", .is_decided = true};
+  for (const ApiResponse& part : batch.parts) {
+    response.is_decided = *response.is_decided && part.is_decided.value_or(false);
     response.body += (response.body.size() > 1 ? "," : "") + part.body;
     response.order_counts = part.order_counts ? part.order_counts : response.order_counts;
     response.log = part.log.position > response.log.position ? part.log : response.log;

@@ -12,6 +12,7 @@
 
 #include "base/strong_id.h"
 #include "base/time_units.h"
+#include "client/routing/shortfall_board.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/shared_loop.h"
 #include "gateway/binance/binance_gateway.h"
@@ -28,6 +29,7 @@
 #include "lockstep_sbe/NetworkRules.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
+#include "lockstep_sbe/TransferReport.h"
 #include "protocol/contract_mark.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
@@ -39,6 +41,15 @@ namespace {
 constexpr std::uint64_t kOwnSessions = 2;
 // How long the loop does not doze after it has submitted or held a request.
 constexpr std::int64_t kAwakeNs = kNsPerSecond;
+
+void NoteTransfer(ShortfallBoard& board, std::span<const std::byte> message, std::int64_t now_ns) {
+  using State = sbe::TransferState;
+  auto report = Decode<sbe::TransferReport>(message);
+  const State::Value state = report.state();
+  if (state == State::SENT || state == State::FINISHED || state == State::RETURNED) {
+    board.OnTransfer(report.header().account(), report.asset(), state == State::SENT, now_ns);
+  }
+}
 
 }  // namespace
 
@@ -90,11 +101,22 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
              .owner_loops = shared.owner_loops,
              .loop = trading_}),
       rest_(core_),
-      websocket_(core_, streams_, in_flight_),
+      websocket_(core_, streams_, queries_, in_flight_),
       listeners_(state_, authorization_, *listen_keys_, guard_, streams_) {
   ingress_.SetShares(around.shares);
   egress_.SetShares(around.shares);
+  is_first_ = shared.owner_loops.empty();
   shared.owner_loops.Add({.loop = &trading_, .core = &core_});
+  if (partition_ != nullptr) {
+    partition_->shortfalls().Listen(alive_, [this] {
+      if (!is_review_posted_.exchange(true)) {
+        trading_.Post([this] {
+          is_review_posted_ = false;
+          submitter_.ReviewUnfunded();
+        });
+      }
+    });
+  }
   trading_.Watch(reader_.waker(), [this] { PumpEvents(); }, [this] { return reader_.Empty(); });
   trading_.Every(kGatewayTick, [this] { OnTick(); });
   if (around.cluster != nullptr) {
@@ -187,7 +209,13 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
     case sbe::MoveReport::sbeTemplateId():
       if (partition_ != nullptr) {
         partition_->OnMoveReport(message);
+        state_.migrations.OnMoveReport(message);
         submitter_.ReviewMigrating();
+      }
+      break;
+    case sbe::TransferReport::sbeTemplateId():
+      if (partition_ != nullptr && is_first_) {
+        NoteTransfer(partition_->shortfalls(), message, state_.clock.WallNs());
       }
       break;
     default:

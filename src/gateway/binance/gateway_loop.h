@@ -5,6 +5,7 @@
 // Threads: the loop's thread, unless a method says otherwise.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -111,6 +112,8 @@ class GatewayLoop final : public EventObserver {
   WebSocketApi websocket_;
   ListenKeyStreams listeners_;
   std::int64_t awake_until_ns_ = 0;  // monotonic
+  bool is_first_ = false;            // of the node's trading loops
+  std::atomic<bool> is_review_posted_{false};
   bool has_doze_timer_ = false;
   bool read_while_dozing_ = false;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining

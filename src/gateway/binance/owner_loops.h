@@ -29,6 +29,7 @@ class OwnerLoops {
 
   // Call once for each trading loop.
   void Add(const Owner& owner) { owners_.push_back(owner); }
+  [[nodiscard]] bool empty() const { return owners_.empty(); }
 
   [[nodiscard]] const Owner& Of(AccountId account) const {
     // Account ids may have a regular stride. Fibonacci hashing still spreads them evenly.

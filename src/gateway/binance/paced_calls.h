@@ -41,6 +41,8 @@ class PacedCalls {
  public:
   // Less than the default recvWindow.
   static constexpr std::int64_t kMaxWaitNs = 3 * kNsPerSecond;
+  // An edge takes a longer silence for a lost response.
+  static constexpr std::int64_t kMaxRelayedWaitNs = 800 * kNsPerMs;
   static constexpr std::size_t kMaxQueued = 4'096;
 
   using Proceed = std::function<void(const ApiCall&, Parameters&)>;
@@ -55,7 +57,9 @@ class PacedCalls {
  private:
   struct Waiting {
     Waiting(const ApiCall& call, const Parameters& parameters, Lane its_lane, std::int64_t now_ns)
-        : kept(call, parameters), lane(its_lane), until_ns(now_ns + kMaxWaitNs) {}
+        : kept(call, parameters),
+          lane(its_lane),
+          until_ns(now_ns + (call.is_relayed ? kMaxRelayedWaitNs : kMaxWaitNs)) {}
 
     KeptCall kept;
     Lane lane;

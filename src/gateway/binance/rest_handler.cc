@@ -37,6 +37,8 @@ class RestReply final : public ApiReply {
   void SetPartition(const PartitionView* partition) { partition_ = partition; }
   // Adds the sequencing and matching times to the response.
   void SetTraced() { is_traced_ = true; }
+  // Tells a relay whether the log has decided the response.
+  void SetRelayed(bool is_relayed) { is_relayed_ = is_relayed; }
   // Adds the age of the data to the response.
   void SetFreshness(const GatewayState& state) { freshness_ = &state; }
 
@@ -77,6 +79,13 @@ class RestReply final : public ApiReply {
     if (!response.redirect_to.empty()) {
       reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
+    if (is_relayed_ && response.is_decided) {
+      reply.headers.emplace_back(kDecidedHeader, *response.is_decided ? "true" : "false");
+    }
+    if (!response.crossings.empty()) {
+      reply.headers.emplace_back(kCrossingsHeader, std::to_string(response.crossings.size()));
+      reply.body.insert(0, response.crossings);
+    }
     if (freshness_ != nullptr) {
       AddFreshness(reply);
     }
@@ -108,6 +117,7 @@ class RestReply final : public ApiReply {
   const GatewayState* freshness_ = nullptr;
   const PartitionView* partition_ = nullptr;
   bool is_traced_ = false;
+  bool is_relayed_ = false;
 };
 
 // Sets `microseconds`, or returns the error if the unit is invalid.
@@ -145,11 +155,12 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
       reply->SetTarget(request);
       reply->SetPartition(partition);
       call.wants_part = ListsPayments(*match.endpoint) && !request.Header(kPartHeader).empty();
-      if (TradesSpot(*match.endpoint) || PaysOut(*match.endpoint) ||
-          FundsFuturesWallet(*match.endpoint, parameters)) {
-        call.may_transfer = !request.Header(kMayTransferHeader).empty();
+      call.wants_crossings = partition != nullptr && !request.Header(kCrossingsHeader).empty();
+      if (MayNeedFunds(*match.endpoint, parameters)) {
         call.fetch = ParseFundsFetch(request.Header(kFetchHeader));
       }
+      call.is_relayed = request.Header("Via") == kViaRelay;
+      reply->SetRelayed(call.is_relayed);
     }
   }
   if (!request.Header(RequestTraces::kIdHeader).empty()) {

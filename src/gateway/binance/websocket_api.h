@@ -20,8 +20,9 @@ class WebSocketApiSession;
 
 class WebSocketApi final : public WebSocketHandler {
  public:
-  WebSocketApi(ApiCore& core, UserStreams& streams, const CommandsInFlight& in_flight)
-      : core_(core), streams_(streams), in_flight_(in_flight) {}
+  WebSocketApi(ApiCore& core, UserStreams& streams, EngineQueries& queries,
+               const CommandsInFlight& in_flight)
+      : core_(core), streams_(streams), queries_(queries), in_flight_(in_flight) {}
 
   // Options in the URL: timeUnit=MICROSECOND, returnRateLimits=false.
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
@@ -43,6 +44,7 @@ class WebSocketApi final : public WebSocketHandler {
 
   ApiCore& core_;
   UserStreams& streams_;
+  EngineQueries& queries_;
   const CommandsInFlight& in_flight_;
   std::set<WebSocketApiSession*> sessions_;
   std::uint64_t checked_generation_ = 0;

@@ -1,8 +1,12 @@
 #include "gateway/binance/websocket_reply.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <string>
 #include <string_view>
 #include <utility>
 
+#include "gateway/api/api_call.h"
 #include "gateway/binance/common/long_responses.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "net/discard_body.h"
@@ -54,6 +58,9 @@ void WebSocketReply::Send(ApiResponse response) {
   json.RawField("id", context_.id);
   json.Field("status", response.status);
   json.RawField(response.status == 200 ? "result" : "error", response.body);
+  if (!response.crossings.empty()) {
+    json.RawField("crossings", response.crossings);
+  }
   if (context_.return_rate_limits) {
     json.BeginArray("rateLimits");
     if (response.order_counts) {

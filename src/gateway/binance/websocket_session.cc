@@ -1,13 +1,26 @@
 #include "gateway/binance/websocket_session.h"
 
+#include <cstdint>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/api/signed_text.h"
+#include "gateway/api/websocket_request.h"
+#include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/spot/user_events.h"
+#include "gateway/binance/websocket_api.h"
+#include "gateway/binance/websocket_reply.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "gateway/shares/session_share.h"
+#include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -75,6 +88,10 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   GatewayState& state = core.state();
   WebSocketRequest request;
   const bool is_request = ReadWebSocketRequest(text, request);
+  if (is_request && request.method == kStreamBalancesMethod && state.partition != nullptr &&
+      MayReadBalances(received_ns)) {
+    return SendStreamBalances(request, received_ns);
+  }
   const Endpoint* const endpoint =
       is_request ? FindEndpoint(request.method, options_.is_futures) : nullptr;
   auto over_limit = core.guard().ChargeRequest(channel_.peer_address(), endpoint,
@@ -87,9 +104,9 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   call.peer = channel_.peer_address();
   call.microseconds = options_.microseconds;
   call.logon = logon_ ? &*logon_ : nullptr;
-  if (endpoint != nullptr && state.partition != nullptr && TradesSpot(*endpoint)) {
-    call.may_transfer = request.may_transfer;
-    call.fetch = ParseFundsFetch(request.fetch);
+  if (endpoint != nullptr && state.partition != nullptr) {
+    call.wants_crossings = request.wants_crossings;
+    call.fetch = MayNeedFunds(*endpoint, parameters) ? ParseFundsFetch(request.fetch) : nullptr;
   }
   const std::string id = request.id;
   call.id = id;
@@ -182,9 +199,10 @@ bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identi
   // Clients treat the first message as the response, so it must precede any event.
   call.SendObject([id](JsonWriter& json) { json.Field("subscriptionId", id); });
   if (link_->channel != nullptr) {
-    streams_.emplace(id, owner_.streams_.Open(
-                             identity, channel_,
-                             NewSpotEventWriter(owner_.core_.state(), id, options_.microseconds)));
+    streams_.emplace(
+        id, owner_.streams_.Open(identity, channel_,
+                                 NewSpotEventWriter(owner_.core_.state(), id, options_.microseconds,
+                                                    call.wants_crossings)));
   }
   return true;
 }

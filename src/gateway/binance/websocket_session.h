@@ -53,6 +53,10 @@ class WebSocketApiSession final : public WebSocketSession {
   void ListSubscriptions(const ApiCall& call) const;
   void EndStreams();
 
+  // websocket_balances.cc: kStreamBalancesMethod, which has no weight.
+  [[nodiscard]] bool MayReadBalances(std::int64_t now_ns);
+  void SendStreamBalances(WebSocketRequest& request, std::int64_t received_ns);
+
   // websocket_logon.cc
   void LogOn(ApiCall& call, ParameterReader& reader, const SignedText& text);
   void LogOnByToken(ApiCall& call, ParameterReader& reader);
@@ -77,6 +81,7 @@ class WebSocketApiSession final : public WebSocketSession {
   std::int64_t logon_ns_ = 0;                        // wall clock
   std::optional<std::uint32_t> logon_subscription_;  // opened by userDataStream.subscribe
   bool is_ending_ = false;
+  std::int64_t balance_reads_ns_ = 0;  // when the earlier reads are paid for
 };
 
 }  // namespace lockstep

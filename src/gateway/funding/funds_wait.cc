@@ -1,5 +1,9 @@
 #include "gateway/funding/funds_wait.h"
 
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
 #include "lockstep_sbe/FundsMissing.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
@@ -14,6 +18,7 @@ bool MayLackFunds(std::span<const std::byte> command) {
     case sbe::PlaceOrderList::sbeTemplateId():
     case sbe::ChangeHolding::sbeTemplateId():
     case sbe::InternalTransfer::sbeTemplateId():
+    case sbe::RequestWithdrawal::sbeTemplateId():
       return true;
     default:
       return false;
@@ -22,7 +27,8 @@ bool MayLackFunds(std::span<const std::byte> command) {
 
 void FundsWait::Ask(std::span<const std::byte> funds_missing, std::int64_t now_ns) {
   auto event = Decode<sbe::FundsMissing>(funds_missing);
-  fetch_ = board_.Post(event.header().account(), event.asset(), event.missing(), now_ns);
+  fetch_ = board_.Post(event.header().account(), event.asset(), event.missing(), now_ns, search_);
+  fresh_after_ns_ = search_ == Search::kFresh ? now_ns : 0;
 }
 
 }  // namespace lockstep

@@ -25,22 +25,26 @@ namespace lockstep {
 class FundsWait {
  public:
   using Progress = ShortfallBoard::Progress;
+  using Search = ShortfallBoard::Search;
 
   // All times are the wall clock's.
-  FundsWait(ShortfallBoard& board, std::int64_t now_ns)
-      : board_(board), until_ns_(now_ns + ShortfallBoard::kFetchTimeoutNs) {}
+  FundsWait(ShortfallBoard& board, std::int64_t now_ns, Search search = Search::kRecent)
+      : board_(board), search_(search), until_ns_(now_ns + ShortfallBoard::kFetchTimeoutNs) {}
 
   // Asks for the shortfall of a FundsMissing event.
   void Ask(std::span<const std::byte> funds_missing, std::int64_t now_ns);
   // After kArrived, send the command again. It may still lack funds, which others may have taken.
   [[nodiscard]] Progress Check(std::int64_t now_ns) const {
-    return IsOverdue(now_ns) ? Progress::kFailed : board_.ProgressOf(fetch_, now_ns);
+    return IsOverdue(now_ns) ? Progress::kFailed
+                             : board_.ProgressOf(fetch_, now_ns, fresh_after_ns_);
   }
   [[nodiscard]] bool IsOverdue(std::int64_t now_ns) const { return now_ns >= until_ns_; }
 
  private:
   ShortfallBoard& board_;
+  const Search search_;
   const std::int64_t until_ns_;
+  std::int64_t fresh_after_ns_ = 0;
   std::uint64_t fetch_ = 0;
 };
 

@@ -1,26 +1,41 @@
 #include "node/services/edge_server.h"
 
+#include <cstddef>
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "auth/feed/sealed_messages.h"
+#include "base/clock.h"
 #include "base/logging.h"
+#include "base/status.h"
 #include "client/routing/demo_routes.h"
+#include "client/routing/partition_follower.h"
+#include "client/routing/partition_state.h"
+#include "client/routing/partition_view.h"
+#include "gateway/api/request_traces.h"
+#include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_sessions.h"
 #include "net/address.h"
+#include "net/client/connector.h"
 #include "net/client/http_client.h"
+#include "net/io_thread.h"
 #include "net/web/response_head.h"
+#include "net/web/route_table.h"
+#include "net/web/web_server.h"
 #include "net/web_handler.h"
 #include "node/config/host_port.h"
+#include "node/services/service_setup.h"
 #include "node/services/web_page.h"
 #include "services/edge/api_relay.h"
 #include "services/edge/contract_relay.h"
 #include "services/edge/demo_funds_relay.h"
 #include "services/edge/edge_handler.h"
-#include "services/edge/order_funding.h"
 #include "services/edge/token_logon.h"
+#include "services/edge/upstream_feed.h"
 #include "services/relay/cluster_calls.h"
 
 namespace lockstep {
@@ -54,14 +69,13 @@ constinit NotServed without_auth_service(
 // A trading loop and a stream loop, with their handlers.
 struct EdgeServer::Loop {
   Loop(const Clock& clock, UpstreamFeed& feed, RequestTraces& traces,
-       std::shared_ptr<FundedCounts> funded_counts, bool shares_streams)
+       const EdgeServerConfig& config)
       : calls(trading, client, clock, state, {}),
-        funding(trading, clock, state, std::move(funded_counts)),
-        rest(calls, state, &funding),
+        rest(trading, calls, state, config.has_whole_responses),
         traced_rest(traces.InFrontOf(rest)),
-        api(trading, connector, clock, state, funding),
+        api(trading, connector, clock, state, config.has_whole_responses),
         contracts({.trading = trading, .upstream = connector, .clock = clock, .state = state}),
-        sessions(stream, &feed, {.shares_streams = shares_streams}) {
+        sessions(stream, &feed, {.shares_streams = config.shares_market_streams}) {
     sessions.ServeUserStreams(contracts, trading, clock);
   }
 
@@ -72,7 +86,6 @@ struct EdgeServer::Loop {
   Connector connector{trading};
   HttpClient client{trading};
   ClusterCalls calls;
-  OrderFunding funding;
   EdgeHandler rest;
   DemoFundsRelay demo_funds{calls, state};
   std::unique_ptr<HttpHandler> traced_rest;
@@ -85,10 +98,8 @@ struct EdgeServer::Loop {
 
 EdgeServer::EdgeServer(const EdgeServerConfig& config)
     : config_(config), feed_(connector_, [this] { return view_.state(); }, clock_) {
-  const auto funded_counts = std::make_shared<FundedCounts>();
   for (std::size_t i = 0; i < config.gateway_loops; ++i) {
-    loops_.push_back(std::make_unique<Loop>(clock_, feed_, traces_, funded_counts,
-                                            config.shares_market_streams));
+    loops_.push_back(std::make_unique<Loop>(clock_, feed_, traces_, config));
   }
 }
 

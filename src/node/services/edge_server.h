@@ -43,6 +43,7 @@ struct EdgeServerConfig {
   std::size_t gateway_loops =
       std::clamp<std::size_t>(std::thread::hardware_concurrency() / 2, 1, kMaxGatewayLoops);
   bool shares_market_streams = false;  // an address holds at most half of them
+  bool has_whole_responses = false;    // a merged response fails if any cluster does
 };
 
 class EdgeServer {

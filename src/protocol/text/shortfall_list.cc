@@ -1,6 +1,10 @@
 #include "protocol/text/shortfall_list.h"
 
+#include <vector>
+
+#include "base/status.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
@@ -11,6 +15,9 @@ void WriteShortfallList(JsonWriter& json, const std::vector<WalletShortfall>& sh
     json.Field("assetId", shortfall.asset);
     json.Field("units", shortfall.units);
     json.Field("splits", shortfall.splits);
+    if (shortfall.searched_ms != 0) {
+      json.Field("searchedMs", shortfall.searched_ms);
+    }
   });
 }
 
@@ -24,6 +31,7 @@ Result<std::vector<WalletShortfall>> ParseShortfallList(std::string_view json) {
       item.Take("assetId", shortfall.asset);
       shortfall.units = item.Number("units");
       item.Take("splits", shortfall.splits);
+      item.Take("searchedMs", shortfall.searched_ms);
     });
     return Status::Ok();
   });

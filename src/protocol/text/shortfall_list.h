@@ -17,6 +17,7 @@ struct WalletShortfall {
   std::uint32_t asset = 0;
   std::int64_t units = 0;  // in the asset's smallest unit
   bool splits = false;     // more orders are likely, so the source adds half of what would remain
+  std::int64_t searched_ms = 0;  // how long a Coordinator has been looking for the funds
 };
 
 // The member "shortfalls":[…] of an object.

@@ -11,6 +11,9 @@
 
 namespace lockstep {
 
+class JsonReader;
+class JsonWriter;
+
 // The transfer counters between this cluster and another. See TransferPair in the schema.
 struct ClusterPair {
   std::string cluster;  // the other cluster
@@ -45,6 +48,9 @@ struct TransferList {
 };
 [[nodiscard]] std::string ToJson(const TransferList& list);
 [[nodiscard]] Result<TransferList> ParseTransferList(std::string_view json);
+// The same, as members of another object.
+void WriteTransferList(JsonWriter& json, const TransferList& list);
+void ReadTransferList(JsonReader& from, TransferList& list);
 
 // A cluster's response to a transfer command. `state` is a TransferState name from the schema, or
 // "REPEATED" for a duplicate request whose original response is no longer known.
@@ -52,7 +58,8 @@ struct TransferResult {
   std::uint64_t number = 0;
   std::uint64_t next = 0;
   std::string state;
-  std::int64_t units = 0;  // that a TransferOut has sent
+  std::int64_t units = 0;      // that a TransferOut has sent
+  bool is_in_transit = false;  // other funds of the wallet have been on their way during the search
 };
 // {"results":[…]}; other members are ignored.
 [[nodiscard]] Result<std::vector<TransferResult>> ParseTransferResults(std::string_view json);

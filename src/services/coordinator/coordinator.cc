@@ -2,20 +2,35 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
+#include <expected>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "admin/api/admin_endpoint.h"
 #include "admin/api/admin_route.h"
 #include "admin/audit_reader.h"
 #include "admin/audited_actions.h"
+#include "base/status.h"
+#include "client/routing/partition_map.h"
 #include "client/routing/partition_state.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "net/web/metrics.h"
+#include "net/web/route_table.h"
+#include "net/web_handler.h"
 #include "protocol/contracts.h"
+#include "protocol/permissions.h"
 #include "protocol/rules.h"
+#include "protocol/text/exchange_info_parts.h"
 #include "protocol/text/json_writer.h"
 #include "services/coordinator/action_driver.h"
 #include "services/coordinator/admin_router.h"
@@ -93,7 +108,7 @@ class Coordinator::Impl final : public HttpHandler {
             deps.loop, client_, deps.clock, [this] { return state_; }, kReportLimits),
         operator_calls_(deps.clock, calls_, records_, deps.operator_key, deps.keys.hold()),
         witness_(deps.loop, deps.clock, operator_calls_),
-        transfers_(deps.loop, operator_calls_, witness_),
+        transfers_(deps.loop, deps.clock, operator_calls_, witness_),
         action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_, witness_),
         terms_(deps.loop, operator_calls_, action_driver_),
         migrations_(deps.loop, operator_calls_, keeper_, terms_),

@@ -2,9 +2,20 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
 
+#include "base/time_units.h"
+#include "client/rest/rest_request.h"
+#include "client/routing/shortfall_board.h"
+#include "net/http_request.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/text/shortfall_list.h"
+#include "protocol/text/transfer_list.h"
 
 namespace lockstep {
 namespace {
@@ -13,6 +24,10 @@ constexpr const char* kShortfallsPath = "/admin/v1/transfers/shortfalls";
 // Both count polling intervals. A cluster that is silent for longer than an election is not asked.
 constexpr std::uint64_t kMaxSourceSilence = 15;
 constexpr std::uint64_t kMaxRoundAge = 50;
+// A node of release 0.4 refuses to wait for shortfalls.
+constexpr std::int64_t kWatchRetryNs = 2 * kNsPerSecond;
+// Allows for the time that a request takes to its source.
+constexpr std::int64_t kSearchMarginMs = 20;
 
 }  // namespace
 
@@ -20,9 +35,11 @@ struct ShortfallDriver::Round {
   std::string target;
   std::vector<std::string> sources;  // still to be asked, from the back
   std::vector<WalletShortfall> missing;
-  std::map<std::uint64_t, bool> has_funds;  // by shortfall id: whether any source has sent some
+  std::map<std::uint64_t, bool> has_funds;          // by shortfall id: whether any may have come
   std::map<std::string, std::uint64_t> in_transit;  // the last transfer of each source
   bool is_asking = true;
+  bool has_moved_funds = false;
+  std::int64_t first_asked_ns = 0;
   std::uint64_t age = 0;
 };
 
@@ -43,7 +60,31 @@ void ShortfallDriver::OnList(const std::string& cluster, const TransferList& lis
   }
   if (list.has_shortfalls && is_first_of_interval) {
     Begin(cluster);
+  } else if (is_first_of_interval) {
+    Watch(cluster);
   }
+}
+
+void ShortfallDriver::Watch(const std::string& target) {
+  if (clock_.MonotonicNs() < next_watch_ns_[target]) {
+    return;
+  }
+  next_watch_ns_[target] = INT64_MAX;
+  RestParameters parameters;
+  parameters.Add("awaitShortfalls", "true");
+  calls_.Send(
+      target, HttpMethod::kGet, "/admin/v1/transfers", std::move(parameters),
+      [this, target](const std::string& body) {
+        next_watch_ns_[target] = 0;
+        if (const auto list = ParseTransferList(body); list && list->has_shortfalls) {
+          Begin(target);
+        } else if (list && silences_.contains(target)) {
+          Watch(target);
+        }
+      },
+      [this, target](const std::string&) {
+        next_watch_ns_[target] = clock_.MonotonicNs() + kWatchRetryNs;
+      });
 }
 
 void ShortfallDriver::Begin(const std::string& target) {
@@ -51,6 +92,9 @@ void ShortfallDriver::Begin(const std::string& target) {
     auto taken = ParseShortfallList(body);
     if (!taken || taken->empty()) {
       return;
+    }
+    if (taken->size() >= ShortfallBoard::kMaxTaken) {
+      Begin(target);
     }
     const auto round = std::make_shared<Round>();
     round->target = target;
@@ -77,6 +121,13 @@ void ShortfallDriver::AskNext(const std::shared_ptr<Round>& round) {
   }
   const std::string source = std::move(round->sources.back());
   round->sources.pop_back();
+  if (const std::int64_t now_ns = clock_.MonotonicNs(); round->first_asked_ns == 0) {
+    round->first_asked_ns = now_ns;
+  } else {
+    for (WalletShortfall& shortfall : round->missing) {
+      shortfall.searched_ms = (now_ns - round->first_asked_ns) / kNsPerMs + kSearchMarginMs;
+    }
+  }
   RestParameters parameters;
   parameters.Add("target", round->target);
   parameters.Add("list",
@@ -95,7 +146,9 @@ void ShortfallDriver::AskNext(const std::shared_ptr<Round>& round) {
 void ShortfallDriver::OnSent(Round& round, const std::string& source,
                              const std::vector<TransferResult>& results) {
   for (std::size_t i = 0; i < std::min(results.size(), round.missing.size()); ++i) {
+    round.has_funds[round.missing[i].id] |= results[i].is_in_transit;
     if (results[i].units > 0) {
+      round.has_moved_funds = true;
       round.missing[i].units -= results[i].units;
       round.has_funds[round.missing[i].id] = true;
       std::uint64_t& last = round.in_transit[source];
@@ -136,6 +189,9 @@ void ShortfallDriver::ReportFinished() {
     const auto ignore = [](const std::string&) {};
     calls_.Send(round->target, HttpMethod::kPost, kShortfallsPath, std::move(parameters), ignore,
                 ignore);
+    if (round->has_moved_funds) {
+      Watch(round->target);
+    }
     return true;
   });
 }

@@ -4,6 +4,9 @@
 // the leader when the transfers have arrived. TransferDriver polls the clusters and completes the
 // transfers. A lost round loses no funds: its orders time out.
 //
+// A request waits at each leader for the next shortfall. After a round that has moved nothing, only
+// the next poll sends another, so accounts without funds cause few rounds.
+//
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
@@ -17,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/clock.h"
 #include "protocol/text/transfer_list.h"
 #include "services/coordinator/operator_calls.h"
 
@@ -25,8 +29,9 @@ namespace lockstep {
 class ShortfallDriver {
  public:
   // `on_sent` learns of a cluster that has new transfers.
-  ShortfallDriver(OperatorCalls& calls, std::function<void(const std::string&)> on_sent)
-      : calls_(calls), on_sent_(std::move(on_sent)) {}
+  ShortfallDriver(const Clock& clock, OperatorCalls& calls,
+                  std::function<void(const std::string&)> on_sent)
+      : clock_(clock), calls_(calls), on_sent_(std::move(on_sent)) {}
 
   // Call once per polling interval, with the clusters of the map.
   void OnInterval(const std::vector<std::string>& clusters);
@@ -37,14 +42,17 @@ class ShortfallDriver {
 
  private:
   struct Round;
+  void Watch(const std::string& target);
   void Begin(const std::string& target);
   void AskNext(const std::shared_ptr<Round>& round);
   void OnSent(Round& round, const std::string& source, const std::vector<TransferResult>& results);
   void ReportFinished();
 
+  const Clock& clock_;
   OperatorCalls& calls_;
   const std::function<void(const std::string&)> on_sent_;
   std::map<std::string, std::uint64_t> silences_;  // intervals since each cluster's last response
+  std::map<std::string, std::int64_t> next_watch_ns_;  // by cluster; INT64_MAX: one is in flight
   std::list<std::shared_ptr<Round>> rounds_;
 };
 

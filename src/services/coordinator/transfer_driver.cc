@@ -2,6 +2,19 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/clock.h"
+#include "client/rest/rest_request.h"
+#include "client/routing/partition_map.h"
+#include "net/http_request.h"
+#include "net/io_thread.h"
+#include "protocol/text/transfer_list.h"
+#include "services/coordinator/cluster_witness.h"
+#include "services/coordinator/operator_calls.h"
 
 namespace lockstep {
 namespace {
@@ -13,10 +26,14 @@ constexpr std::size_t kMaxTransfers = 150;  // a node accepts bodies of up to 64
 
 }  // namespace
 
-TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls, ClusterWitness& witness)
+TransferDriver::TransferDriver(IoThread& loop, const Clock& clock, OperatorCalls& calls,
+                               ClusterWitness& witness)
     : calls_(calls),
       witness_(witness),
-      shortfalls_(calls, [this](const std::string& source) { PollIfIdle(source); }) {
+      shortfalls_(clock, calls, [this](const std::string& source) {
+        urgent_.insert(source);
+        ContinueIfUrgent(source);
+      }) {
   if (calls_.MaySend()) {
     loop.Every(kTransferInterval, [this] { PollAll(); });
   }
@@ -45,6 +62,15 @@ void TransferDriver::PollIfIdle(const std::string& source) {
   }
 }
 
+// A poll passes over a pair that has a batch in progress, so this waits for those batches.
+void TransferDriver::ContinueIfUrgent(const std::string& source) {
+  const auto busy = in_progress_.lower_bound({source, ""});
+  if (!polling_.contains(source) && (busy == in_progress_.end() || busy->first != source) &&
+      urgent_.erase(source) != 0) {
+    PollIfIdle(source);
+  }
+}
+
 // An empty `target` selects all targets.
 void TransferDriver::Poll(const std::string& source, const std::string& target) {
   RestParameters parameters;
@@ -65,6 +91,7 @@ void TransferDriver::Poll(const std::string& source, const std::string& target) 
         if (const auto list = ParseTransferList(body)) {
           OnList(source, target, *list);
           shortfalls_.OnList(source, *list);
+          ContinueIfUrgent(source);
         }
       },
       [release](const std::string&) { release(); });
@@ -126,7 +153,10 @@ void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferR
       shortfalls_.OnReceived(batch.target, batch.source, result.number);
     }
   }
-  const auto finish = [this, batch] { in_progress_.erase({batch.source, batch.target}); };
+  const auto finish = [this, batch] {
+    in_progress_.erase({batch.source, batch.target});
+    ContinueIfUrgent(batch.source);
+  };
   if (credited.empty() && rejected.empty()) {
     return finish();
   }
@@ -140,7 +170,13 @@ void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferR
   }
   calls_.Send(
       batch.source, HttpMethod::kPost, "/admin/v1/transfers/end", std::move(parameters),
-      [finish](const std::string&) { finish(); }, [finish](const std::string&) { finish(); });
+      [this, batch, finish](const std::string&) {
+        if (batch.transfers.size() == kMaxTransfers) {
+          urgent_.insert(batch.source);
+        }
+        finish();
+      },
+      [finish](const std::string&) { finish(); });
 }
 
 }  // namespace lockstep

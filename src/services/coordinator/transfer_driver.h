@@ -26,7 +26,7 @@ namespace lockstep {
 class TransferDriver {
  public:
   // Without an operator key, transfers stay open.
-  TransferDriver(IoThread& loop, OperatorCalls& calls, ClusterWitness& witness);
+  TransferDriver(IoThread& loop, const Clock& clock, OperatorCalls& calls, ClusterWitness& witness);
 
   void Follow(const PartitionMap& map);
 
@@ -42,6 +42,7 @@ class TransferDriver {
 
   void PollAll();
   void PollIfIdle(const std::string& source);
+  void ContinueIfUrgent(const std::string& source);
   void Poll(const std::string& source, const std::string& target);
   void OnList(const std::string& source, const std::string& target, const TransferList& list);
   void Deliver(const Batch& batch);
@@ -51,7 +52,8 @@ class TransferDriver {
   ClusterWitness& witness_;
   ShortfallDriver shortfalls_;
   std::vector<std::string> clusters_;
-  std::set<std::string> polling_;                              // sources with a poll in flight
+  std::set<std::string> polling_;  // sources with a poll in flight
+  std::set<std::string> urgent_;   // sources whose new transfers must not wait for the interval
   std::set<std::pair<std::string, std::string>> in_progress_;  // source and target
 };
 

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -14,97 +15,62 @@
 
 #include "base/clock.h"
 #include "client/routing/partition_map.h"
+#include "client/routing/partition_state.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/websocket_request.h"
+#include "net/http_request.h"
 #include "net/web_handler.h"
-#include "protocol/text/json_writer.h"
+#include "protocol/text/json_reader.h"
 #include "services/edge/cluster_socket.h"
-#include "services/edge/funded_requests.h"
-#include "services/edge/order_funding.h"
-#include "services/edge/response_merge.h"
+#include "services/edge/merged_read.h"
+#include "services/edge/released_funding.h"
+#include "services/edge/socket_messages.h"
+#include "services/edge/stream_balances.h"
 #include "services/relay/cluster_calls.h"
 
 namespace lockstep {
 namespace {
 
 constexpr auto kTick = std::chrono::milliseconds(200);
-constexpr std::string_view kId = R"({"id":)";
-constexpr std::string_view kAfterId = R"(,"status":)";
+constexpr std::string_view kWantsCrossings = R"("crossings":true)";
 // A path that only a leader accepts.
 constexpr const char* kApiPath = "/ws-api/v3";
 constexpr int kMaxRedirects = 2;
 // A client is not read while this much of its requests is unanswered.
 constexpr std::size_t kMaxUnansweredBytes = std::size_t{512} << 10U;
 
-// Methods that go to every cluster: they concern the whole account, the session or all symbols.
-bool GoesToAllClusters(EndpointId id) {
-  switch (id) {
-    case EndpointId::kSubscribeUserData:
-    case EndpointId::kUnsubscribeUserData:
-    case EndpointId::kSubscribeBySession:
-    case EndpointId::kLogon:
-    case EndpointId::kLogout:
-      return true;
-    case EndpointId::kExchangeInfo:  // every node knows the markets of all clusters
-      return false;
-    default:
-      return FindMerge(id) != nullptr;
-  }
-}
-
-// Whether the request fails unless every cluster confirms it.
-bool NeedsAllClusters(ResponseMerge merge) { return merge == &TakeCommon; }
-
 bool Subscribes(EndpointId id) {
   return id == EndpointId::kSubscribeUserData || id == EndpointId::kSubscribeBySession ||
          id == EndpointId::kLogon;
 }
 
-// Returns the id after {"id":, as the client wrote it; empty if the text is not a response.
-std::string_view ResponseId(std::string_view text) {
-  const std::size_t end = text.find(kAfterId);
-  return text.starts_with(kId) && end != std::string_view::npos
-             ? text.substr(kId.size(), end - kId.size())
-             : std::string_view();
+// Whether the method acts on the connection, and so on its connection to every cluster.
+bool ChangesSession(EndpointId id) {
+  return Subscribes(id) || id == EndpointId::kUnsubscribeUserData || id == EndpointId::kLogout;
 }
 
-// `error`: {"code":…,"msg":…}
-std::string ErrorResponse(const std::string& id, const std::string& error) {
-  return std::string(kId) + id + R"(,"status":503,"error":)" + error + "}";
+// Every node knows the markets of all clusters.
+bool GoesToAllClusters(const Endpoint& endpoint) {
+  return ChangesSession(endpoint.id) ||
+         (IsMerged(endpoint) && endpoint.id != EndpointId::kExchangeInfo);
 }
 
 std::string TimeoutResponse(const std::string& id, const std::string& cluster,
                             bool may_have_executed) {
-  return ErrorResponse(id, ClusterCalls::UnavailableResponse(cluster, may_have_executed).body);
-}
-
-// Rebuilds the request with different `symbols`. Only public requests, which are unsigned, change.
-std::string WithSymbols(const WebSocketRequest& request, const std::vector<std::string>& symbols) {
-  std::string text(kId);
-  text.append(request.id).append(R"(,"method":)");
-  JsonWriter::AppendQuoted(text, request.method);
-  text.append(R"(,"params":{"symbols":)").append(FormatSymbolList(symbols));
-  for (const Parameter& parameter : request.parameters.all()) {
-    if (parameter.name != "symbols") {
-      text.push_back(',');
-      JsonWriter::AppendQuoted(text, parameter.name);
-      text.push_back(':');
-      JsonWriter::AppendQuoted(text, parameter.value);
-    }
-  }
-  return text.append("}}");
+  return WriteUnavailable(id, ClusterCalls::UnavailableResponse(cluster, may_have_executed).body);
 }
 
 }  // namespace
 
 class ApiRelay::Client final : public WebSocketSession {
  public:
-  Client(ApiRelay& owner, std::string path, WebSocketChannel& channel)
+  Client(ApiRelay& owner, std::string path, bool allows_partial, WebSocketChannel& channel)
       : owner_(owner),
         path_(std::move(path)),
+        allows_partial_(allows_partial),
         channel_(&channel),
         alive_(std::make_shared<Client*>(this)) {
     owner_.clients_.insert(this);
@@ -126,29 +92,27 @@ class ApiRelay::Client final : public WebSocketSession {
     WebSocketRequest request;
     const bool is_request = ReadWebSocketRequest(text, request);
     const Endpoint* const endpoint = is_request ? FindEndpoint(request.method) : nullptr;
-    const std::vector<Part> parts = SplitRequest(text, endpoint, request);
+    const auto state = owner_.deps_.state();
+    Parts parts = state == nullptr ? Parts() : SplitRequest(*state, text, endpoint, request);
     if (parts.empty()) {
       std::string error;
       AppendErrorJson(error, MakeError(ErrorKind::kNoLeader));
-      return channel_->SendText(ErrorResponse(request.id, error));
+      return Respond(WriteUnavailable(request.id, error));
     }
-    const EndpointId id = endpoint == nullptr ? EndpointId::kPing : endpoint->id;
-    if (endpoint != nullptr && PlacesSpotOrders(*endpoint) &&
-        funded_ids_.insert(request.id).second) {
-      return PlaceFunded(request, parts.front());
+    const bool has_others = state->map().clusters.size() > 1;
+    if (endpoint != nullptr && ChangesSession(endpoint->id)) {
+      return ChangeSession(request.id, endpoint->id, std::move(parts), has_others);
     }
-    if (id == EndpointId::kLogon || id == EndpointId::kLogout) {
-      ++logon_changes_;
+    if (parts.size() > 1) {
+      return Merge(request.id, *endpoint, std::move(parts));
     }
-    if (Subscribes(id)) {
-      is_subscribed_ = true;
-      for (const Part& part : parts) {
-        subscribed_at_.insert(part.cluster);
-      }
+    // Only the id ties a shortfall to its order.
+    if (endpoint != nullptr && has_others && MayNeedFunds(*endpoint, request.parameters) &&
+        !FetchesOwnFunds(*state, parts.begin()->first) &&
+        std::ranges::find(pending_, request.id, &PendingRequest::id) == pending_.end()) {
+      return Fund(request.id, parts.begin()->first, std::string(text), 0);
     }
-    // Any other request has several parts only if it lists symbols, with one result for each.
-    const bool has_own_merge = GoesToAllClusters(id) || FindMerge(id) != nullptr;
-    Send({.id = request.id, .merge = has_own_merge ? FindMerge(id) : &MergeArrays}, parts);
+    Send({.id = std::move(request.id), .may_follow = true}, parts);
   }
 
   [[nodiscard]] bool IsBackPressured() const override {
@@ -181,100 +145,221 @@ class ApiRelay::Client final : public WebSocketSession {
   }
 
  private:
+  // A message for each cluster, or from it. An empty one stands for a cluster that is out of reach.
+  using Parts = std::map<std::string, std::string>;
+
   struct PendingRequest {
     std::string id;
-    ResponseMerge merge = nullptr;
-    SocketOrderLink::Done done = nullptr;               // null: the client gets the response
-    std::set<std::string> missing = {};                 // clusters
-    std::map<std::string, std::string> responses = {};  // by cluster
-    std::string absent = {};                            // a required cluster that failed to respond
-    std::size_t bytes = 0;                              // sent to the clusters
-    std::string text = {};                              // of a request with one part
+    std::function<void(Parts&)> done = nullptr;  // null: the client gets the one response
+    bool may_follow = false;                     // a redirect
+    std::set<std::string> missing = {};          // clusters
+    Parts responses = {};
+    std::size_t bytes = 0;  // sent to the clusters
+    std::string text = {};  // if it may follow
     int redirects = 0;
     std::uint64_t logon_changes = 0;  // when it was sent
   };
 
-  struct Part {
-    std::string cluster;
-    std::string text;
-  };
+  [[nodiscard]] bool IsReachable(const PartitionState& state, const std::string& cluster) const {
+    return !state.IsDown(cluster) && !owner_.awaited_.contains(cluster);
+  }
 
-  // Returns the request for each cluster that must respond. Empty if no cluster is known, or a
-  // required one is down.
-  [[nodiscard]] std::vector<Part> SplitRequest(std::string_view text, const Endpoint* endpoint,
-                                               WebSocketRequest& request) const {
-    const auto state = owner_.deps_.state();
-    std::vector<Part> parts;
-    if (state == nullptr) {
-      return parts;
-    }
+  // Empty if no cluster is reachable, or if a command needs one that is not.
+  [[nodiscard]] Parts SplitRequest(const PartitionState& state, std::string_view text,
+                                   const Endpoint* endpoint, WebSocketRequest& request) const {
+    Parts parts;
     if (const Parameter* const symbol = request.parameters.Find("symbol")) {
-      if (const PlacedSymbol* const placed = state->FindSymbol(symbol->value)) {
-        return {{.cluster = placed->cluster, .text = std::string(text)}};
+      if (const PlacedSymbol* const placed = state.FindSymbol(symbol->value)) {
+        return {{placed->cluster, std::string(text)}};
       }
     }
     if (const Parameter* const symbols = request.parameters.Find("symbols");
         symbols != nullptr && endpoint != nullptr && endpoint->security == Security::kPublic) {
-      const auto by_cluster = SymbolsByCluster(symbols->value, *state);
+      const auto by_cluster = SymbolsByCluster(symbols->value, state);
       for (const auto& [cluster, names] : by_cluster) {
-        parts.push_back(
-            {.cluster = cluster,
-             .text = by_cluster.size() == 1 ? std::string(text) : WithSymbols(request, names)});
+        parts[cluster] = by_cluster.size() == 1 ? std::string(text) : WithSymbols(request, names);
       }
       if (!parts.empty()) {
         return parts;
       }
     }
-    for (const PartitionCluster& cluster : state->map().clusters) {
-      if (!state->IsDown(cluster.name) && !owner_.awaited_.contains(cluster.name)) {
-        parts.push_back({.cluster = cluster.name, .text = std::string(text)});
-      } else if (endpoint != nullptr && NeedsAllClusters(FindMerge(endpoint->id))) {
-        return {};
+    std::size_t reachable = 0;
+    for (const PartitionCluster& cluster : state.map().clusters) {
+      const bool is_reachable = IsReachable(state, cluster.name);
+      if (is_reachable && (endpoint == nullptr || !GoesToAllClusters(*endpoint))) {
+        return {{cluster.name, std::string(text)}};
       }
+      parts[cluster.name] = is_reachable ? text : "";
+      reachable += is_reachable ? 1 : 0;
     }
-    if (parts.size() > 1 && (endpoint == nullptr || !GoesToAllClusters(endpoint->id))) {
-      parts.resize(1);
-    }
-    return parts;
+    return reachable == 0 || (reachable < parts.size() && IsCommand(endpoint->security)) ? Parts()
+                                                                                         : parts;
   }
 
-  void Send(PendingRequest pending, const std::vector<Part>& parts) {
-    pending.text = parts.size() == 1 ? parts.front().text : "";
+  // Requires a part that is not empty.
+  void Send(PendingRequest pending, const Parts& parts) {
+    pending.text = pending.may_follow ? parts.begin()->second : "";
     pending.logon_changes = logon_changes_;
     pending.bytes = 0;
-    for (const Part& part : parts) {
-      pending.missing.insert(part.cluster);
-      pending.bytes += part.text.size();
+    for (const auto& [cluster, text] : parts) {
+      if (text.empty()) {
+        pending.responses[cluster] = TimeoutResponse(pending.id, cluster, false);
+        continue;
+      }
+      pending.missing.insert(cluster);
+      pending.bytes += text.size();
       owner_.deps_.upstream.loop().Post(
-          [upstream = UpstreamFor(part.cluster), text = part.text] { upstream->Send(text); });
+          [upstream = UpstreamFor(cluster), text = text] { upstream->Send(text); });
     }
     pending_.push_back(std::move(pending));
   }
 
-  void PlaceFunded(const WebSocketRequest& request, const Part& order) {
-    SocketOrderLink link;
-    // After another logon, an unsigned order could be placed for a different account.
-    link.send = [alive = alive_, is_signed = request.parameters.Has("signature"),
-                 logon_changes = logon_changes_](const std::string& cluster, const std::string& id,
-                                                 std::string message, SocketOrderLink::Done done) {
-      Client* const client = *alive;
-      if (client == nullptr || client->is_closing_ ||
-          (!is_signed && client->logon_changes_ != logon_changes)) {
-        return false;
-      }
-      client->Send({.id = id, .done = std::move(done)},
-                   {{.cluster = cluster, .text = std::move(message)}});
-      return true;
-    };
-    link.respond = [alive = alive_, id = request.id](const std::string& response) {
-      if (Client* const client = *alive) {
-        client->funded_ids_.erase(id);
-        client->channel_->SendText(response);
-      }
-    };
-    owner_.funding_.Place({.client = std::string(channel_->peer_address())},
-                          MakeSocketOrder(std::move(link), order.cluster, request.id, order.text));
+  static void AskForCrossings(Parts& parts) {
+    for (auto& [cluster, text] : parts) {
+      text = text.empty() ? text : WithMember(text, kWantsCrossings);
+    }
   }
+
+  // The client gets the first error of a cluster that was reached, or else the first success.
+  void ChangeSession(const std::string& id, EndpointId method, Parts parts, bool has_others) {
+    if (method == EndpointId::kLogon || method == EndpointId::kLogout) {
+      ++logon_changes_;
+    }
+    if (Subscribes(method)) {
+      is_subscribed_ = true;
+      for (const auto& [cluster, text] : parts) {
+        if (!text.empty()) {
+          subscribed_at_.insert(cluster);
+        }
+      }
+    }
+    if (has_others && method != EndpointId::kLogon && Subscribes(method)) {
+      AskForCrossings(parts);
+    }
+    const auto done = [this, id](Parts& responses) {
+      const auto rank = [&](const Parts::value_type& one) {
+        return ReadResponseHead(one.second).is_ok                    ? 1
+               : one.second == TimeoutResponse(id, one.first, false) ? 2
+                                                                     : 0;
+      };
+      Respond(std::move(std::ranges::min_element(responses, {}, rank)->second));
+    };
+    Send({.id = id, .done = done}, parts);
+  }
+
+  void Merge(const std::string& id, const Endpoint& endpoint, Parts parts) {
+    const auto read = std::make_shared<MergedRead>(
+        MergedRead::Request{.endpoint = endpoint, .allows_partial = allows_partial_},
+        owner_.known_migrations_);
+    if (read->wants_crossings()) {
+      AskForCrossings(parts);
+    }
+    SendRound(id, read, parts);
+  }
+
+  void SendRound(const std::string& id, const std::shared_ptr<MergedRead>& read,
+                 const Parts& parts) {
+    const auto done = [=, this, logon_changes = logon_changes_](Parts& responses) {
+      if (const auto merged = read->Take(ReadResponses(responses))) {
+        Respond(WriteMerged(responses, *merged));
+      } else if (MayRepeat(logon_changes)) {
+        SendRound(id, read, parts);
+      } else {
+        Respond(TimeoutResponse(id, parts.begin()->first, false));
+      }
+    };
+    Send({.id = id, .done = done}, parts);
+  }
+
+  // After another logon, an unsigned request would concern another account.
+  [[nodiscard]] bool MayRepeat(std::uint64_t logon_changes) const {
+    return !is_closing_ && logon_changes == logon_changes_;
+  }
+
+  // Places an order on a cluster of release 0.4 (released_funding.h).
+  void Fund(const std::string& id, const std::string& cluster, const std::string& order,
+            int attempt) {
+    const auto done = [=, this, alive = alive_, logon_changes = logon_changes_](Parts& responses) {
+      auto& [owner, response] = *responses.begin();
+      const auto fetch = [=, this](const std::string& source, const FundsFetch& funds,
+                                   const auto& fetched) {
+        if (*alive == nullptr || !MayRepeat(logon_changes)) {
+          return fetched("");
+        }
+        const std::string own_id = NewId();
+        Send({.id = own_id,
+              .done = [fetched](Parts& results) { fetched(ReadResponses(results)[0].body); }},
+             {{source, AsFetch(order, own_id, funds)}});
+      };
+      const auto resend = [=, this, owner = owner](int next) {
+        if (*alive != nullptr) {
+          MayRepeat(logon_changes) ? Fund(id, owner, order, next)
+                                   : Respond(TimeoutResponse(id, owner, false));
+        }
+      };
+      if (ReadResponseHead(response).is_ok ||
+          !FetchShortfall(owner_.deps_.trading, *owner_.deps_.state(), ReadErrorData(response),
+                          {owner, attempt, fetch, resend})) {
+        Respond(std::move(response));
+      }
+    };
+    Send({.id = id, .done = done, .may_follow = true},
+         {{cluster,
+           attempt < kLastFundingAttempt ? WithMember(order, R"("mayTransfer":true)") : order}});
+  }
+
+  void OnBalanceEvent(BalanceEvent event) {
+    auto& known = balances_[event.account];
+    if (known == nullptr) {
+      known = std::make_shared<StreamBalances>(StreamBalances::Parts{
+          .loop = owner_.deps_.trading,
+          .clock = owner_.deps_.clock,
+          .known = owner_.known_migrations_,
+          .allows_partial = allows_partial_,
+          .read =
+              [alive = alive_, account = event.account](const StreamBalances::Done& done) {
+                if (*alive != nullptr && !(*alive)->is_closing_) {
+                  (*alive)->ReadBalances(account, done);
+                }
+              },
+          .send =
+              [alive = alive_](std::string text) {
+                if (*alive != nullptr) {
+                  (*alive)->Respond(std::move(text));
+                }
+              }});
+    }
+    std::shared_ptr(known)->OnEvent(std::move(event));
+  }
+
+  void ReadBalances(std::uint64_t account, const StreamBalances::Done& done) {
+    const std::string id = NewId();
+    const auto state = owner_.deps_.state();
+    Parts parts;
+    std::vector<ClusterResponse> absent;
+    for (const PartitionCluster& cluster : state->map().clusters) {
+      if (subscribed_at_.contains(cluster.name)) {
+        parts[cluster.name] = WriteBalancesRequest(id, account);
+      } else {
+        absent.push_back({.cluster = cluster.name, .status = kHttpOk, .body = "null"});
+      }
+    }
+    if (parts.empty() || (!absent.empty() && !allows_partial_)) {
+      return done(absent);
+    }
+    const auto on_responses = [done, absent](Parts& texts) {
+      std::vector<ClusterResponse> responses = ReadResponses(texts);
+      responses.insert(responses.end(), absent.begin(), absent.end());
+      done(responses);
+    };
+    Send({.id = id, .done = on_responses}, parts);
+  }
+
+  // Returns the id for a request of the edge's own, as a JSON token.
+  static std::string NewId() { return '"' + NewNonce() + '"'; }
+
+  // The channel may close this session during the call.
+  void Respond(std::string text) { channel_->SendText(std::move(text)); }
 
   std::shared_ptr<ClusterSocket> UpstreamFor(const std::string& cluster) {
     auto& upstream = upstreams_[cluster];
@@ -300,47 +385,34 @@ class ApiRelay::Client final : public WebSocketSession {
     return upstream;
   }
 
-  // Requests may share an id, and their responses may come in any order. A shortfall belongs to the
-  // funded order among them, so that order keeps waiting while another request can take a response.
-  std::vector<PendingRequest>::iterator FindPending(const std::string& cluster,
-                                                    const std::string& response) {
-    const std::string_view id = ResponseId(response);
-    if (id.empty()) {
-      return pending_.end();
-    }
-    const auto find = [&](bool is_funded) {
-      return std::ranges::find_if(pending_, [&](const PendingRequest& one) {
-        return one.id == id && (one.done != nullptr) == is_funded && one.missing.contains(cluster);
-      });
-    };
-    const bool is_shortfall = !ReadSocketShortfalls(response).empty();
-    const auto found = find(is_shortfall);
-    return found == pending_.end() ? find(!is_shortfall) : found;
-  }
-
   void OnUpstreamText(const std::string& cluster, const std::string& text) {
-    const auto pending = FindPending(cluster, text);
-    if (pending == pending_.end()) {
-      return channel_->SendText(text);  // an event
+    const ResponseHead head = ReadResponseHead(text);
+    const auto found = std::ranges::find_if(pending_, [&](const PendingRequest& one) {
+      return one.id == head.id && one.missing.contains(cluster);
+    });
+    if (found == pending_.end()) {
+      auto event = ReadBalanceEvent(cluster, text);
+      return event ? OnBalanceEvent(std::move(*event)) : Respond(text);
     }
-    pending->missing.erase(cluster);
-    if (const std::string to = ReadSocketRedirect(text); MayFollow(*pending, cluster, to)) {
-      PendingRequest again = std::move(*pending);
-      pending_.erase(pending);
-      ++again.redirects;
-      const Part part{.cluster = to, .text = std::move(again.text)};
-      return Send(std::move(again), {part});
+    found->missing.erase(cluster);
+    found->responses[cluster] = text;
+    if (!found->missing.empty()) {
+      return;
     }
-    pending->responses[cluster] = text;
-    RespondIfComplete(pending, cluster);
-  }
-
-  // A migration's source knows the new owner before the edge does. It has executed nothing.
-  [[nodiscard]] bool MayFollow(const PendingRequest& pending, const std::string& from,
-                               const std::string& to) const {
-    return !to.empty() && to != from && !pending.text.empty() &&
-           pending.redirects < kMaxRedirects && pending.logon_changes == logon_changes_ &&
-           !is_closing_ && owner_.deps_.state()->map().FindCluster(to) != nullptr;
+    PendingRequest pending = std::move(*found);
+    pending_.erase(found);
+    // A migration's source knows the new owner before the edge does. It has executed nothing.
+    if (!head.is_ok && pending.may_follow && pending.redirects < kMaxRedirects &&
+        MayRepeat(pending.logon_changes)) {
+      const std::string to(FindJsonString(ReadErrorData(text), "cluster"));
+      if (to != cluster && owner_.deps_.state()->map().FindCluster(to) != nullptr) {
+        ++pending.redirects;
+        pending.responses.clear();
+        const Parts parts = {{to, std::move(pending.text)}};
+        return Send(std::move(pending), parts);
+      }
+    }
+    Complete(pending);
   }
 
   void OnUpstreamEnd(const std::string& cluster, bool was_open) {
@@ -351,27 +423,21 @@ class ApiRelay::Client final : public WebSocketSession {
     }
     const bool closes = was_open && is_subscribed_;
     is_closing_ = is_closing_ || closes;
-    std::vector<std::pair<SocketOrderLink::Done, std::string>> responses;
+    std::vector<PendingRequest> ended;
     for (PendingRequest& pending : std::exchange(pending_, {})) {
       const bool is_affected = pending.missing.erase(cluster) != 0;
-      if (is_affected && NeedsAllClusters(pending.merge)) {
-        pending.absent = cluster;
+      if (closes || is_affected) {
+        pending.responses[cluster] = TimeoutResponse(pending.id, cluster, was_open);
       }
-      if (closes || (is_affected && was_open)) {
-        responses.emplace_back(pending.done, TimeoutResponse(pending.id, cluster, true));
-      } else if (!pending.missing.empty()) {
-        pending_.push_back(std::move(pending));
-      } else if (pending.responses.empty()) {
-        responses.emplace_back(pending.done, TimeoutResponse(pending.id, cluster, false));
-      } else {
-        responses.emplace_back(pending.done, MergeResponses(pending));  // from the other clusters
+      if (closes) {
+        pending.responses = {{cluster, pending.responses[cluster]}};
       }
+      (closes || pending.missing.empty() ? ended : pending_).push_back(std::move(pending));
     }
-    // The channel may close this session during a call; `alive` detects that.
     const auto alive = alive_;
-    for (auto& [done, response] : responses) {
+    for (PendingRequest& pending : ended) {
       if (*alive != nullptr) {
-        Deliver(done, cluster, std::move(response));
+        Complete(pending);
       }
     }
     if (closes && *alive != nullptr) {
@@ -379,47 +445,22 @@ class ApiRelay::Client final : public WebSocketSession {
     }
   }
 
-  void RespondIfComplete(std::vector<PendingRequest>::iterator pending,
-                         const std::string& cluster) {
-    if (pending->missing.empty()) {
-      std::string response = MergeResponses(*pending);
-      const SocketOrderLink::Done done = std::move(pending->done);
-      pending_.erase(pending);
-      Deliver(done, cluster, std::move(response));
-    }
-  }
-
-  void Deliver(const SocketOrderLink::Done& done, const std::string& cluster,
-               std::string response) {
-    if (done != nullptr) {
-      done(cluster, response);
+  void Complete(PendingRequest& pending) {
+    if (pending.done != nullptr) {
+      pending.done(pending.responses);
     } else {
-      channel_->SendText(std::move(response));
+      Respond(std::move(pending.responses.begin()->second));
     }
-  }
-
-  static std::string MergeResponses(PendingRequest& pending) {
-    if (!pending.absent.empty()) {
-      return TimeoutResponse(pending.id, pending.absent, true);
-    }
-    if (pending.responses.size() == 1) {
-      return std::move(pending.responses.begin()->second);
-    }
-    std::vector<std::string> responses;
-    responses.reserve(pending.responses.size());
-    for (auto& [cluster, response] : pending.responses) {
-      responses.push_back(std::move(response));
-    }
-    return MergeResults(responses, pending.merge);
   }
 
   ApiRelay& owner_;
   const std::string path_;
+  const bool allows_partial_;
   WebSocketChannel* channel_;  // null: the client has disconnected
   const std::shared_ptr<Client*> alive_;
-  std::map<std::string, std::shared_ptr<ClusterSocket>> upstreams_;  // by cluster
-  std::vector<PendingRequest> pending_;                              // oldest first
-  std::set<std::string> funded_ids_;  // of the funded orders that have no response yet
+  std::map<std::string, std::shared_ptr<ClusterSocket>> upstreams_;    // by cluster
+  std::vector<PendingRequest> pending_;                                // oldest first
+  std::map<std::uint64_t, std::shared_ptr<StreamBalances>> balances_;  // by account
   std::uint64_t logon_changes_ = 0;
   bool is_closing_ = false;
   bool is_subscribed_ = false;
@@ -427,9 +468,9 @@ class ApiRelay::Client final : public WebSocketSession {
 };
 
 ApiRelay::ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state,
-                   OrderFunding& funding)
+                   bool is_whole)
     : deps_{.trading = trading, .upstream = upstream, .clock = clock, .state = std::move(state)},
-      funding_(funding) {
+      is_whole_(is_whole) {
   trading.Every(kTick, [this] {
     for (Client* const client : std::vector<Client*>(clients_.begin(), clients_.end())) {
       client->OnTick();
@@ -469,7 +510,11 @@ ApiRelay::~ApiRelay() = default;
 
 std::unique_ptr<WebSocketSession> ApiRelay::Open(const HttpRequest& request,
                                                  WebSocketChannel& channel) {
-  return std::make_unique<Client>(*this, TargetOf(request), channel);
+  Parameters options;
+  const Parameter* const partial =
+      options.AddUrlEncoded(request.query()) ? nullptr : options.Find("partial");
+  const bool allows_partial = !is_whole_ || (partial != nullptr && partial->value == "true");
+  return std::make_unique<Client>(*this, TargetOf(request), allows_partial, channel);
 }
 
 }  // namespace lockstep

@@ -2,12 +2,9 @@
 // of the cluster that can serve it; one socket carries all clusters' user data streams.
 //
 // A client has one connection to each cluster that it uses, opened on demand. Account-wide requests
-// go to all clusters and their responses are merged, omitting unreachable clusters. A request for a
-// symbol that has just migrated is sent again, to the new owner.
-//
-// An order may draw on the account's other wallets (order_funding.h). Later requests overtake it
-// while it waits for funds. Only the id ties a shortfall to its order, so an order is not funded
-// while an earlier order with its id has no response.
+// go to all clusters, and their responses are merged (merged_read.h). A request for a symbol that has
+// just migrated is sent again, to the new owner. A subscription leaves out unreachable clusters, and
+// its balances are sums (stream_balances.h).
 //
 // When a connection to a cluster closes:
 // - Outstanding requests fail with "execution status unknown".
@@ -34,7 +31,7 @@
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "services/edge/cluster_socket.h"
-#include "services/edge/order_funding.h"
+#include "services/edge/crossings_check.h"
 
 namespace lockstep {
 
@@ -42,9 +39,9 @@ class ApiRelay final : public WebSocketHandler {
  public:
   using State = std::function<std::shared_ptr<const PartitionState>()>;
 
-  // `state` is called on both loops.
-  ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state,
-           OrderFunding& funding);
+  // `state` is called on both loops. Without `is_whole`, every client gets partial responses, as if
+  // its URL had partial=true.
+  ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state, bool is_whole);
   ~ApiRelay() override;
   ApiRelay(const ApiRelay&) = delete;
   ApiRelay& operator=(const ApiRelay&) = delete;
@@ -60,7 +57,8 @@ class ApiRelay final : public WebSocketHandler {
   void OnClusterRecovered(const std::string& cluster);
 
   const ClusterSocket::Dependencies deps_;
-  OrderFunding& funding_;
+  const bool is_whole_;
+  KnownMigrations known_migrations_;
   std::set<Client*> clients_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> awaited_;  // by cluster
 };

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "client/rest/rest_request.h"
 #include "client/routing/partition_map.h"
 #include "client/routing/partition_state.h"
@@ -28,10 +29,10 @@
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
-#include "services/edge/funded_requests.h"
-#include "services/edge/order_funding.h"
+#include "protocol/text/json_reader.h"
+#include "services/edge/merged_read.h"
 #include "services/edge/payment_merge.h"
-#include "services/edge/response_merge.h"
+#include "services/edge/released_funding.h"
 #include "services/relay/cluster_calls.h"
 
 namespace lockstep {
@@ -40,8 +41,7 @@ namespace {
 using Recipient = ClusterCalls::Recipient;
 
 constexpr std::string_view kUsedWeight = "X-MBX-USED-WEIGHT-1M";
-// A cluster that lacks the coin has no payments in it.
-constexpr std::string_view kUnknownCoin = R"("code":-4018,)";
+constexpr std::string_view kPartialHeader = "X-Lockstep-Partial";
 constexpr std::array<std::string_view, 11> kReturnedHeaders = {"Allow",
                                                                "Retry-After",
                                                                "X-MBX-USED-WEIGHT",
@@ -107,6 +107,21 @@ bool LacksRequestId(const HttpRequest& request, const Endpoint& endpoint,
          !parameters.Has("signature") && !parameters.Has("nonce") && !parameters.Has("timestamp");
 }
 
+Recipient RecipientOf(const Endpoint& endpoint) {
+  return endpoint.security == Security::kPublic ? Recipient::kAny : Recipient::kLeader;
+}
+
+// Takes the body, which the crossings precede.
+ClusterResponse TakeResponse(const std::string& cluster, HttpResult& response) {
+  std::size_t bytes = 0;
+  static_cast<void>(ParseExact(response.Header(kCrossingsHeader), bytes));
+  std::string crossings = response.body.substr(0, bytes);
+  return {.cluster = cluster,
+          .status = response.status,
+          .body = std::move(response.body.erase(0, bytes)),
+          .crossings = std::move(crossings)};
+}
+
 // Client libraries read the coins when they start, so any cluster stands in for one that is down.
 bool NeedsWalletCluster(const Endpoint& endpoint, const PartitionState& state) {
   const std::string& custody = state.map().custody_cluster;
@@ -155,48 +170,50 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   }
   const auto relayed = std::make_shared<RelayedRequest>(ToRelayedRequest(request));
   const EndpointMatch match = FindEndpoint(request.method(), request.path());
-  if (match.endpoint != nullptr && LacksRequestId(request, *match.endpoint, parameters)) {
+  const Parameter* const symbol = parameters.Find("symbol");
+  if (match.endpoint == nullptr) {
+    const PlacedSymbol* const placed =
+        symbol == nullptr ? nullptr : state->FindSymbol(symbol->value);
+    return placed == nullptr ? SendToAny(relayed, Recipient::kAny, responder)
+                             : Forward({placed->cluster, relayed}, Recipient::kAny, responder);
+  }
+  const Endpoint& endpoint = *match.endpoint;
+  if (LacksRequestId(request, endpoint, parameters)) {
     relayed->target.append(request.query().empty() ? "?" : "&").append("nonce=" + NewNonce());
   }
-  const bool is_public = match.endpoint == nullptr || match.endpoint->security == Security::kPublic;
-  const Recipient recipient = is_public ? Recipient::kAny : Recipient::kLeader;
+  const Recipient recipient = RecipientOf(endpoint);
+  const MergedRead::Request how{
+      .endpoint = endpoint,
+      .allows_partial = !is_whole_ || request.Header(kPartialHeader) == "true"};
+  const auto send_to = [&](const std::string& cluster) {
+    const bool is_funded_here = state->map().clusters.size() > 1 &&
+                                MayNeedFunds(endpoint, parameters) &&
+                                !FetchesOwnFunds(*state, cluster);
+    is_funded_here ? Fund({cluster, relayed}, endpoint.id == EndpointId::kPlaceBatch, 0, responder)
+                   : Forward({cluster, relayed}, recipient, responder);
+  };
 
-  if (match.endpoint != nullptr && NeedsWalletCluster(*match.endpoint, *state)) {
-    const Part part{.cluster = FindWalletCluster(parameters, state->map()).name,
-                    .request = relayed};
-    if (ListsPayments(*match.endpoint) && !parameters.Has("cluster")) {
-      return ListPayments(part, match.endpoint->id, responder);
-    }
-    return funding_ != nullptr && PaysOut(*match.endpoint) ? Fund(part, request, false, responder)
-                                                           : Forward(part, recipient, responder);
+  if (NeedsWalletCluster(endpoint, *state)) {
+    const std::string& wallet = FindWalletCluster(parameters, state->map()).name;
+    return (ListsPayments(endpoint) || ShowsBalances(endpoint)) && !parameters.Has("cluster")
+               ? SendToWallets({wallet, relayed}, how, responder)
+               : send_to(wallet);
   }
-  const auto contract = match.endpoint == nullptr
-                            ? std::nullopt
-                            : FindRoutingContract(*match.endpoint, parameters, state.get());
-  if (const Parameter* const symbol = parameters.Find("symbol"); contract || symbol != nullptr) {
+  if (const auto contract = FindRoutingContract(endpoint, parameters, state.get());
+      contract || symbol != nullptr) {
     // Any cluster rejects an unknown symbol with the standard error.
     const PlacedSymbol* const placed =
         state->FindSymbol(contract ? std::string_view(*contract) : symbol->value);
-    if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
-        (PlacesSpotOrders(*match.endpoint) || FundsFuturesWallet(*match.endpoint, parameters))) {
-      return Fund({.cluster = placed->cluster, .request = relayed}, request,
-                  match.endpoint->id == EndpointId::kPlaceBatch, responder);
-    }
-    return placed == nullptr
-               ? SendToAny(relayed, recipient, responder)
-               : Forward({.cluster = placed->cluster, .request = relayed}, recipient, responder);
+    return placed == nullptr ? SendToAny(relayed, recipient, responder) : send_to(placed->cluster);
   }
-  if (match.endpoint != nullptr && (match.endpoint->id == EndpointId::kTransfer ||
-                                    match.endpoint->id == EndpointId::kTransferHistory)) {
+  if (endpoint.id == EndpointId::kTransfer || endpoint.id == EndpointId::kTransferHistory) {
     const Parameter* const source = parameters.Find("fromSymbol");
     if (source != nullptr && state->map().FindCluster(source->value) != nullptr) {
-      return Forward({.cluster = std::string(source->value), .request = relayed}, recipient,
-                     responder);
+      return send_to(std::string(source->value));
     }
   }
-  const ResponseMerge merge = match.endpoint == nullptr ? nullptr : FindMerge(match.endpoint->id);
   if (const Parameter* const symbols = parameters.Find("symbols");
-      symbols != nullptr && is_public && match.endpoint != nullptr) {
+      symbols != nullptr && recipient == Recipient::kAny) {
     const auto by_cluster = SymbolsByCluster(symbols->value, *state);
     if (by_cluster.size() > 1) {
       std::vector<Part> parts;
@@ -205,57 +222,53 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         part->target = TargetWithSymbols(request.path(), parameters, names);
         parts.push_back({.cluster = cluster, .request = std::move(part)});
       }
-      return SendToAll(parts, recipient, merge == nullptr ? &MergeArrays : merge, responder);
+      return SendToAll(parts, how, responder);
     }
     if (by_cluster.size() == 1) {
-      return Forward({.cluster = by_cluster.begin()->first, .request = relayed}, recipient,
-                     responder);
+      return send_to(by_cluster.begin()->first);
     }
   }
-  SendWithoutSymbol(relayed, match.endpoint, recipient, std::move(responder));
+  SendWithoutSymbol(relayed, how, std::move(responder));
 }
 
-void EdgeHandler::ListPayments(const Part& wallet, EndpointId endpoint,
-                               const std::shared_ptr<HttpResponder>& responder) {
-  const auto request = std::make_shared<RelayedRequest>(*wallet.request);
-  request->headers.emplace_back(kPartHeader, "1");
-  std::vector<Part> parts = {{.cluster = wallet.cluster, .request = request, .is_required = true}};
+std::vector<EdgeHandler::Part> EdgeHandler::PartsFor(
+    const std::shared_ptr<const RelayedRequest>& request, const std::string& first) const {
+  std::vector<Part> parts;
   const auto state = state_();
   for (const PartitionCluster& cluster : state->map().clusters) {
-    if (cluster.name != wallet.cluster) {
-      parts.push_back({.cluster = cluster.name, .request = request});
-    }
+    parts.insert(cluster.name == first ? parts.begin() : parts.end(), {cluster.name, request});
   }
-  SendToAll(parts, Recipient::kLeader,
-            endpoint == EndpointId::kFiatOrders ? &MergeFiatOrders : &MergePayments, responder);
+  return parts;
+}
+
+void EdgeHandler::SendToWallets(const Part& wallet, MergedRead::Request how,
+                                const std::shared_ptr<HttpResponder>& responder) {
+  const auto request = std::make_shared<RelayedRequest>(*wallet.request);
+  if (ListsPayments(how.endpoint)) {
+    request->headers.emplace_back(kPartHeader, "1");
+    how.merge = how.endpoint.id == EndpointId::kFiatOrders ? &MergeFiatOrders : &MergePayments;
+  }
+  how.needs_first = true;
+  SendToAll(PartsFor(request, wallet.cluster), how, responder);
 }
 
 void EdgeHandler::SendWithoutSymbol(const std::shared_ptr<const RelayedRequest>& request,
-                                    const Endpoint* endpoint, Recipient recipient,
+                                    const MergedRead::Request& how,
                                     std::shared_ptr<HttpResponder> responder) {
-  const ResponseMerge merge = endpoint == nullptr ? nullptr : FindMerge(endpoint->id);
-  if (merge == nullptr) {
-    return SendToAny(request, recipient, responder);
+  if (!IsMerged(how.endpoint)) {
+    return SendToAny(request, RecipientOf(how.endpoint), responder);
   }
-  std::vector<Part> parts;
-  // Every node knows the markets of all clusters.
-  if (endpoint->id != EndpointId::kExchangeInfo) {
-    const auto state = state_();
-    for (const PartitionCluster& cluster : state->map().clusters) {
-      parts.push_back({.cluster = cluster.name, .request = request});
-    }
-  }
-  if (recipient == Recipient::kLeader) {
-    return SendToAll(parts, recipient, merge, responder);
+  if (RecipientOf(how.endpoint) == Recipient::kLeader) {
+    return SendToAll(PartsFor(request), how, responder);
   }
   if (waiting_lists_.size() >= kMaxWaitingLists) {
     return Reject(*responder, MakeError(ErrorKind::kBusy));
   }
   waiting_lists_.emplace_back(
-      [this, request, parts, merge,
-       counted = std::make_shared<ListResponder>(*this, std::move(responder))] {
-        parts.empty() ? SendToAny(request, Recipient::kAny, counted)
-                      : SendToAll(parts, Recipient::kAny, merge, counted);
+      [this, request, how, counted = std::make_shared<ListResponder>(*this, std::move(responder))] {
+        // Every node knows the markets of all clusters.
+        how.endpoint.id == EndpointId::kExchangeInfo ? SendToAny(request, Recipient::kAny, counted)
+                                                     : SendToAll(PartsFor(request), how, counted);
       });
   FetchWaitingLists();
 }
@@ -296,13 +309,29 @@ void EdgeHandler::SendToAny(const std::shared_ptr<const RelayedRequest>& request
               });
 }
 
-void EdgeHandler::Fund(const Part& part, const HttpRequest& request, bool is_batch,
+void EdgeHandler::Fund(const Part& part, bool is_batch, int attempt,
                        const std::shared_ptr<HttpResponder>& responder) {
-  funding_->Place(
-      {.client = std::string(request.peer_address()), .is_batch = is_batch},
-      MakeRestOrder(calls_, part.cluster, part.request, [responder](HttpResult response) {
-        responder->Send(ToReply(std::move(response)));
-      }));
+  const auto on_response = [=, this](HttpResult response) {
+    const std::string_view redirected = response.Header(kRedirectedToHeader);
+    const Part owner{redirected.empty() ? part.cluster : std::string(redirected), part.request};
+    const auto fetch = [this, part](const std::string& source, const FundsFetch& funds, auto done) {
+      calls_.Send(source, Recipient::kLeader, part.request,
+                  [done = std::move(done)](const HttpResult& result) { done(result.body); },
+                  {.name = kFetchHeader, .value = ToText(funds)});
+    };
+    const auto resend = [=, this](int next) { Fund(owner, is_batch, next, responder); };
+    if ((is_batch || response.status != kHttpOk) &&
+        FetchShortfall(loop_, *state_(), ParseJson(response.body),
+                       {owner.cluster, attempt, fetch, resend})) {
+      return;
+    }
+    // An earlier attempt may have placed some orders of the batch.
+    const bool is_unknown = is_batch && attempt > 0 && response.status != kHttpOk;
+    responder->Send(ToReply(is_unknown ? ClusterCalls::UnavailableResponse(owner.cluster, true)
+                                       : std::move(response)));
+  };
+  calls_.Send(part.cluster, Recipient::kLeader, part.request, on_response,
+              {.name = attempt < kLastFundingAttempt ? kMayTransferHeader : "", .value = "1"});
 }
 
 void EdgeHandler::Forward(const Part& part, Recipient recipient,
@@ -311,58 +340,66 @@ void EdgeHandler::Forward(const Part& part, Recipient recipient,
               [responder](HttpResult response) { responder->Send(ToReply(std::move(response))); });
 }
 
-void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
-                            ResponseMerge merge, const std::shared_ptr<HttpResponder>& responder) {
-  struct Gathered {
-    std::vector<HttpResult> responses;  // in cluster order
-    std::size_t missing;
-  };
-  const auto gathered = std::make_shared<Gathered>(
-      Gathered{.responses = std::vector<HttpResult>(parts.size()), .missing = parts.size()});
-  const auto finish = [gathered, parts, merge, responder] {
-    HttpResult* rejection = nullptr;
-    std::string absent;
-    std::string asked;
-    std::vector<std::string> bodies;
-    for (std::size_t i = 0; i < parts.size(); ++i) {
-      HttpResult& response = gathered->responses[i];
-      asked.append(asked.empty() ? "" : ",").append(parts[i].cluster);
-      if (response.status == kHttpOk) {
-        bodies.push_back(std::move(response.body));
-      } else if (response.status >= 500) {
-        absent.append(absent.empty() ? "" : ",").append(parts[i].cluster);
-        rejection = merge == &TakeCommon || parts[i].is_required ? &response : rejection;
-      } else if (!response.body.contains(kUnknownCoin)) {
-        rejection = &response;
-      }
-    }
-    // Every cluster rejects a bad signature. If no cluster succeeded, return the first error.
-    if (merge == &TakeFirst && !bodies.empty()) {
-      rejection = nullptr;
-    }
-    if (rejection != nullptr || bodies.empty()) {
-      return responder->Send(
-          ToReply(std::move(rejection != nullptr ? *rejection : gathered->responses.front())));
-    }
-    HttpReply reply{.status = kHttpOk, .body = merge(bodies)};
-    if (const auto used = MaxUsedWeight(gathered->responses)) {
-      AddUsedWeight(reply, *used);
-    }
-    reply.headers.emplace_back("X-Lockstep-Clusters", asked);
-    if (!absent.empty()) {
-      reply.headers.emplace_back("X-Lockstep-Missing", absent);
-    }
-    responder->Send(std::move(reply));
-  };
+struct EdgeHandler::Gathering {
+  const std::vector<Part> parts;
+  const Recipient recipient;
+  const std::shared_ptr<HttpResponder> responder;
+  MergedRead read;
+  std::vector<HttpResult> responses = std::vector<HttpResult>(parts.size());
+  std::size_t missing = 0;
+};
+
+void EdgeHandler::SendToAll(const std::vector<Part>& parts, const MergedRead::Request& how,
+                            const std::shared_ptr<HttpResponder>& responder) {
+  SendRound(std::make_shared<Gathering>(Gathering{.parts = parts,
+                                                  .recipient = RecipientOf(how.endpoint),
+                                                  .responder = responder,
+                                                  .read = MergedRead(how, known_migrations_)}));
+}
+
+void EdgeHandler::SendRound(const std::shared_ptr<Gathering>& gathering) {
+  const std::vector<Part>& parts = gathering->parts;
+  const bool wants_crossings = parts.size() > 1 && gathering->read.wants_crossings();
+  gathering->missing = parts.size();
   for (std::size_t i = 0; i < parts.size(); ++i) {
-    calls_.Send(parts[i].cluster, recipient, parts[i].request,
-                [gathered, i, finish](HttpResult response) {
-                  gathered->responses[i] = std::move(response);
-                  if (--gathered->missing == 0) {
-                    finish();
+    calls_.Send(parts[i].cluster, gathering->recipient, parts[i].request,
+                [this, gathering, i](HttpResult response) {
+                  gathering->responses[i] = std::move(response);
+                  if (--gathering->missing == 0) {
+                    EndRound(gathering);
                   }
-                });
+                },
+                {.name = wants_crossings ? kCrossingsHeader : "", .value = "1"});
   }
+}
+
+void EdgeHandler::EndRound(const std::shared_ptr<Gathering>& gathering) {
+  std::vector<ClusterResponse> responses;
+  std::string asked;
+  for (std::size_t i = 0; i < gathering->parts.size(); ++i) {
+    const std::string& cluster = gathering->parts[i].cluster;
+    responses.push_back(TakeResponse(cluster, gathering->responses[i]));
+    asked.append(asked.empty() ? "" : ",").append(cluster);
+  }
+  auto merged = gathering->read.Take(std::move(responses));
+  if (!merged) {
+    return SendRound(gathering);
+  }
+  if (merged->status != kHttpOk) {
+    HttpResult& error = gathering->responses[merged->like];
+    error.status = merged->status;
+    error.body = std::move(merged->body);
+    return gathering->responder->Send(ToReply(std::move(error)));
+  }
+  HttpReply reply{.status = kHttpOk, .body = std::move(merged->body)};
+  if (const auto used = MaxUsedWeight(gathering->responses)) {
+    AddUsedWeight(reply, *used);
+  }
+  reply.headers.emplace_back("X-Lockstep-Clusters", asked);
+  if (!merged->missing.empty()) {
+    reply.headers.emplace_back("X-Lockstep-Missing", merged->missing);
+  }
+  gathering->responder->Send(std::move(reply));
 }
 
 }  // namespace lockstep

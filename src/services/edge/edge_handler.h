@@ -2,8 +2,8 @@
 // serve it; requests that span clusters go to all, and the responses are merged.
 //
 // A request for a symbol goes to the owning cluster, and to its leader if the request is signed.
-// Account-wide and all-symbol queries return whatever the clusters respond; the X-Lockstep-Missing
-// header lists the clusters that did not.
+// Account-wide and all-symbol queries need all clusters (merged_read.h). In a partial response, the
+// X-Lockstep-Missing header lists the clusters that have failed.
 //
 // Public lists of all symbols can take megabytes each, so only a few are fetched at a time.
 //
@@ -24,9 +24,10 @@
 
 #include "client/routing/partition_state.h"
 #include "gateway/api/endpoint.h"
+#include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "services/edge/order_funding.h"
-#include "services/edge/response_merge.h"
+#include "services/edge/crossings_check.h"
+#include "services/edge/merged_read.h"
 #include "services/relay/cluster_calls.h"
 
 namespace lockstep {
@@ -37,9 +38,9 @@ class EdgeHandler final : public HttpHandler {
   static constexpr std::size_t kMaxSymbolsInFlight = 65'536;
   static constexpr std::size_t kMaxWaitingLists = 8'192;
 
-  // With a null `funding`, an order can use only the funds on its own cluster.
-  EdgeHandler(ClusterCalls& calls, ClusterCalls::State state, OrderFunding* funding = nullptr)
-      : calls_(calls), state_(std::move(state)), funding_(funding) {}
+  // Without `is_whole`, every client gets partial responses, as if it had sent X-Lockstep-Partial.
+  EdgeHandler(IoThread& loop, ClusterCalls& calls, ClusterCalls::State state, bool is_whole)
+      : loop_(loop), calls_(calls), state_(std::move(state)), is_whole_(is_whole) {}
 
   // The first segments of all REST endpoints' paths, such as "/api". Route them to this handler.
   [[nodiscard]] static std::set<std::string> Roots();
@@ -55,32 +56,37 @@ class EdgeHandler final : public HttpHandler {
   struct Part {
     std::string cluster;
     std::shared_ptr<const RelayedRequest> request;
-    bool is_required = false;  // if true, a merged response fails without this cluster
   };
 
   void Forward(const Part& part, ClusterCalls::Recipient recipient,
                const std::shared_ptr<HttpResponder>& responder);
-  // Forwards a request that may need funds from the account's other wallets.
-  void Fund(const Part& part, const HttpRequest& request, bool is_batch,
+  // Forwards a request that may lack funds to a cluster of release 0.4 (released_funding.h).
+  void Fund(const Part& part, bool is_batch, int attempt,
             const std::shared_ptr<HttpResponder>& responder);
   // Sends to one cluster. If that cluster does not respond, a public query goes to the next.
   void SendToAny(const std::shared_ptr<const RelayedRequest>& request,
                  ClusterCalls::Recipient recipient,
                  const std::shared_ptr<HttpResponder>& responder);
-  void SendToAll(const std::vector<Part>& parts, ClusterCalls::Recipient recipient,
-                 ResponseMerge merge, const std::shared_ptr<HttpResponder>& responder);
-  // Merges a list of payments from the custody cluster, `wallet`, and from the other clusters.
-  void ListPayments(const Part& wallet, EndpointId endpoint,
-                    const std::shared_ptr<HttpResponder>& responder);
-  // `endpoint` is null for an unknown path.
+  void SendToAll(const std::vector<Part>& parts, const MergedRead::Request& how,
+                 const std::shared_ptr<HttpResponder>& responder);
+  struct Gathering;
+  void SendRound(const std::shared_ptr<Gathering>& gathering);
+  void EndRound(const std::shared_ptr<Gathering>& gathering);
+  // Returns a part for each cluster, beginning with `first` if it is not empty.
+  [[nodiscard]] std::vector<Part> PartsFor(const std::shared_ptr<const RelayedRequest>& request,
+                                           const std::string& first = {}) const;
+  // Merges payments or coins from the custody cluster, `wallet`, and from the other clusters.
+  void SendToWallets(const Part& wallet, MergedRead::Request how,
+                     const std::shared_ptr<HttpResponder>& responder);
   void SendWithoutSymbol(const std::shared_ptr<const RelayedRequest>& request,
-                         const Endpoint* endpoint, ClusterCalls::Recipient recipient,
-                         std::shared_ptr<HttpResponder> responder);
+                         const MergedRead::Request& how, std::shared_ptr<HttpResponder> responder);
   void FetchWaitingLists();
 
+  IoThread& loop_;
   ClusterCalls& calls_;
   const ClusterCalls::State state_;
-  OrderFunding* const funding_;
+  const bool is_whole_;
+  KnownMigrations known_migrations_;
   std::size_t lists_in_flight_ = 0;
   std::deque<std::function<void()>> waiting_lists_;
 };

@@ -1,6 +1,5 @@
 #include "services/edge/response_merge.h"
 
-#include <fmt/format.h>
 #include <rapidjson/document.h>
 
 #include <algorithm>
@@ -9,14 +8,13 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-#include "base/int128.h"
-#include "base/power_of_ten.h"
 #include "gateway/api/endpoint.h"
-#include "protocol/decimal.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
+#include "services/edge/balance_sums.h"
 
 namespace lockstep {
 namespace {
@@ -37,45 +35,6 @@ Json* GetMember(Json& object, const char* name) {
   return const_cast<Json*>(FindJsonMember(object, name));
 }
 
-// Returns units of 10^-8. An asset with few decimals can have more of them than 64 bits hold.
-Int128 ReadUnits(const Json& balance, const char* name) {
-  const std::string_view text = FindJsonString(balance, name);
-  const std::size_t point = std::min(text.find('.'), text.size());
-  std::int64_t whole = 0;
-  std::int64_t fraction = 0;
-  static_cast<void>(ParseDecimal(text.substr(0, point), 0, whole));
-  static_cast<void>(ParseDecimal(text.substr(point), kTextDecimals, fraction));
-  return Int128{whole} * PowerOfTen(kTextDecimals) + (text.starts_with('-') ? -fraction : fraction);
-}
-
-struct Amounts {
-  Int128 free = 0;
-  Int128 locked = 0;
-};
-
-void AddBalances(const Json& account, std::map<std::string, Amounts>& into) {
-  const Json* const balances = FindJsonMember(account, "balances");
-  if (balances == nullptr || !balances->IsArray()) {
-    return;
-  }
-  for (const Json& balance : balances->GetArray()) {
-    if (const Json* const asset = FindJsonMember(balance, "asset");
-        asset != nullptr && asset->IsString()) {
-      Amounts& amounts = into[asset->GetString()];
-      amounts.free += ReadUnits(balance, "free");
-      amounts.locked += ReadUnits(balance, "locked");
-    }
-  }
-}
-
-Json ToDecimal(Int128 units, rapidjson::Document::AllocatorType& allocator) {
-  constexpr std::int64_t kOne = PowerOfTen(kTextDecimals);
-  const Int128 magnitude = units < 0 ? -units : units;
-  const std::string text = fmt::format("{}{}.{:08}", units < 0 ? "-" : "", magnitude / kOne,
-                                       static_cast<std::int64_t>(magnitude % kOne));
-  return Json(text.c_str(), static_cast<rapidjson::SizeType>(text.size()), allocator);
-}
-
 // Returns the first response that is an object, after calling `add(first, other)` for each later
 // one.
 template <class Add>
@@ -94,14 +53,76 @@ rapidjson::Document FoldObjects(const std::vector<std::string>& responses, const
   return first;
 }
 
+void WriteSum(JsonWriter& json, const BalanceSums::value_type& sum) {
+  json.Field("asset", sum.first);
+  json.Field("free", FormatSum(sum.second.free));
+  json.Field("locked", FormatSum(sum.second.locked));
+}
+
+// The first response, with the sums and the latest updateTime.
+std::string MergeAccounts(const std::vector<std::string>& responses, BalanceSums& sums) {
+  rapidjson::Document merged = FoldObjects(responses, [&](rapidjson::Document& first, Json& other) {
+    AddBalances(FindJsonMember(other, "balances"), {"asset"}, sums);
+    Json* const time = GetMember(first, "updateTime");
+    const Json* const other_time = FindJsonMember(other, "updateTime");
+    if (time != nullptr && other_time != nullptr && time->IsInt64() && other_time->IsInt64()) {
+      time->SetInt64(std::max(time->GetInt64(), other_time->GetInt64()));
+    }
+  });
+  if (!merged.IsObject()) {
+    return "{}";
+  }
+  AddBalances(FindJsonMember(merged, "balances"), {"asset"}, sums);
+  return JsonObject([&](JsonWriter& json) {
+    for (const auto& [name, value] : merged.GetObject()) {
+      if (JsonStringView(name) == "balances") {
+        json.ObjectsField("balances", sums, [&](const auto& sum) { WriteSum(json, sum); });
+      } else {
+        json.RawField(JsonStringView(name), SerializeJson(value));
+      }
+    }
+  });
+}
+
+std::string MergeUserAssets(const std::vector<std::string>& responses, BalanceSums& sums) {
+  const rapidjson::Document rows = ParseJson(MergeArrays(responses));
+  AddBalances(&rows, {"asset"}, sums);
+  std::erase_if(sums, [](const auto& sum) { return (sum.second.free | sum.second.locked) == 0; });
+  std::string merged;
+  JsonWriter json(merged);
+  json.Objects(sums, [&](const auto& sum) {
+    WriteSum(json, sum);
+    for (const char* const name : {"freeze", "ipoable", "btcValuation"}) {
+      json.Field(name, "0");
+    }
+  });
+  return merged;
+}
+
+std::string MergeCoins(const std::vector<std::string>& responses, BalanceSums& sums,
+                       bool is_known) {
+  const rapidjson::Document rows = ParseJson(MergeArrays(responses));
+  AddBalances(&rows, {"coin"}, sums);
+  rapidjson::Document coins = ParseJson(responses.front());
+  if (!coins.IsArray()) {
+    return "[]";
+  }
+  for (Json& coin : coins.GetArray()) {
+    const BalanceSum& sum = sums[std::string(FindJsonString(coin, "coin"))];
+    for (const auto& [name, units] :
+         {std::pair("free", sum.free), std::pair("locked", sum.locked)}) {
+      if (Json* const member = GetMember(coin, name)) {
+        *member = is_known ? Json(FormatSum(units).c_str(), coins.GetAllocator()) : Json();
+      }
+    }
+  }
+  return SerializeJson(coins);
+}
+
 }  // namespace
 
 ResponseMerge FindMerge(EndpointId id) {
   switch (id) {
-    case EndpointId::kAccount:
-      return &MergeAccounts;
-    case EndpointId::kUserAssets:
-      return &MergeUserAssets;
     case EndpointId::kExchangeInfo:
       return &MergeExchangeInfo;
     case EndpointId::kAssetDetail:
@@ -151,32 +172,12 @@ std::string MergeObjects(const std::vector<std::string>& responses) {
   }));
 }
 
-std::string MergeAccounts(const std::vector<std::string>& responses) {
-  std::map<std::string, Amounts> sums;
-  rapidjson::Document merged = FoldObjects(responses, [&](rapidjson::Document& first, Json& other) {
-    AddBalances(other, sums);
-    Json* const time = GetMember(first, "updateTime");
-    const Json* const other_time = FindJsonMember(other, "updateTime");
-    if (time != nullptr && other_time != nullptr && time->IsInt64() && other_time->IsInt64()) {
-      time->SetInt64(std::max(time->GetInt64(), other_time->GetInt64()));
-    }
-  });
-  if (!merged.IsObject()) {
-    return "{}";
-  }
-  AddBalances(merged, sums);
-  auto& allocator = merged.GetAllocator();
-  Json balances(rapidjson::kArrayType);
-  for (const auto& [asset, amounts] : sums) {
-    Json balance(rapidjson::kObjectType);
-    balance.AddMember("asset", Json(asset.c_str(), allocator), allocator);
-    balance.AddMember("free", ToDecimal(amounts.free, allocator), allocator);
-    balance.AddMember("locked", ToDecimal(amounts.locked, allocator), allocator);
-    balances.PushBack(balance, allocator);
-  }
-  merged.RemoveMember("balances");
-  merged.AddMember("balances", balances, allocator);
-  return SerializeJson(merged);
+std::string MergeBalances(EndpointId id, const std::vector<std::string>& responses,
+                          const BalanceSums* corrections) {
+  BalanceSums sums = corrections == nullptr ? BalanceSums() : *corrections;
+  return id == EndpointId::kAccount ? MergeAccounts(responses, sums)
+         : id == EndpointId::kCoins ? MergeCoins(responses, sums, corrections != nullptr)
+                                    : MergeUserAssets(responses, sums);
 }
 
 std::string MergeDelistSchedules(const std::vector<std::string>& responses) {
@@ -196,55 +197,6 @@ std::string MergeDelistSchedules(const std::vector<std::string>& responses) {
     json.ListField("symbols", delisting.second);
   });
   return merged;
-}
-
-std::string MergeUserAssets(const std::vector<std::string>& responses) {
-  rapidjson::Document rows = ParseJson(MergeArrays(responses));
-  if (!rows.IsArray()) {
-    return "[]";
-  }
-  std::map<std::string, Json*> firsts;
-  for (Json& row : rows.GetArray()) {
-    const auto [first, is_new] = firsts.emplace(FindJsonString(row, "asset"), &row);
-    for (const char* const name : {"free", "locked"}) {
-      if (Json* const sum = GetMember(*first->second, name); !is_new && sum != nullptr) {
-        *sum =
-            ToDecimal(ReadUnits(*first->second, name) + ReadUnits(row, name), rows.GetAllocator());
-      }
-    }
-  }
-  Json merged(rapidjson::kArrayType);
-  for (const auto& [asset, row] : firsts) {
-    merged.PushBack(*row, rows.GetAllocator());
-  }
-  return SerializeJson(merged);
-}
-
-std::string MergeResults(const std::vector<std::string>& responses, ResponseMerge merge) {
-  constexpr int kOk = 200;
-  std::vector<std::string> results;
-  const std::string* rejection = nullptr;
-  rapidjson::Document merged = FoldObjects(responses, [](rapidjson::Document&, const Json&) {});
-  for (const std::string& response : responses) {
-    const rapidjson::Document document = ParseJson(response);
-    const Json* const status = FindJsonMember(document, "status");
-    const Json* const result = FindJsonMember(document, "result");
-    const bool succeeded = status != nullptr && status->IsInt() && status->GetInt() == kOk;
-    if (succeeded && result != nullptr) {
-      results.push_back(SerializeJson(*result));
-    } else if (rejection == nullptr) {
-      rejection = &response;
-    }
-  }
-  if (merge == &TakeFirst && !results.empty()) {
-    rejection = nullptr;
-  }
-  if (rejection != nullptr || merge == nullptr) {
-    return rejection != nullptr ? *rejection : responses.front();
-  }
-  rapidjson::Document result = ParseJson(merge(results));
-  GetMember(merged, "result")->Swap(result);  // every response has a result
-  return SerializeJson(merged);
 }
 
 std::string MergeExchangeInfo(const std::vector<std::string>& responses) {

@@ -9,12 +9,14 @@
 #include <vector>
 
 #include "gateway/api/endpoint.h"
+#include "services/edge/balance_sums.h"
 
 namespace lockstep {
 
 using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 
-// Returns the merge function for an endpoint, or null if any single response is complete.
+// Returns the merge function for an endpoint, or null if any single response is complete. The
+// endpoints of MergeBalances have none.
 [[nodiscard]] ResponseMerge FindMerge(EndpointId id);
 
 // Returns the first successful response: the other clusters do not have the requested object.
@@ -28,21 +30,16 @@ using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 // Returns an object with the members of all responses. The first response with a name wins.
 [[nodiscard]] std::string MergeObjects(const std::vector<std::string>& responses);
 
-// GET account: the first response, with each asset's balances summed and the latest updateTime.
-[[nodiscard]] std::string MergeAccounts(const std::vector<std::string>& responses);
+// Merges the responses of an endpoint that ShowsBalances, and adds `corrections` to the sums. For
+// config/getall, the first response is the custody cluster's, and null `corrections` make each
+// balance null.
+[[nodiscard]] std::string MergeBalances(EndpointId id, const std::vector<std::string>& responses,
+                                        const BalanceSums* corrections);
 
 // GET delist-schedule: one row for each time, the earliest first.
 [[nodiscard]] std::string MergeDelistSchedules(const std::vector<std::string>& responses);
 
-// POST getUserAsset: one row for each asset, with the sums of `free` and `locked`.
-[[nodiscard]] std::string MergeUserAssets(const std::vector<std::string>& responses);
-
 // GET exchangeInfo: the first response, with the symbols of all clusters.
 [[nodiscard]] std::string MergeExchangeInfo(const std::vector<std::string>& responses);
-
-// Merges WebSocket API responses, {"id":…,"status":200,"result":…}: returns the first, with the
-// results merged by `merge` (null: unchanged). A cluster's rejection takes precedence.
-[[nodiscard]] std::string MergeResults(const std::vector<std::string>& responses,
-                                       ResponseMerge merge);
 
 }  // namespace lockstep

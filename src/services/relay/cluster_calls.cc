@@ -18,11 +18,13 @@
 #include "client/routing/partition_map.h"
 #include "client/routing/partition_state.h"
 #include "gateway/api/api_error.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/request_traces.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
+#include "protocol/text/json_reader.h"
 #include "protocol/timeline/log_point.h"
 
 namespace lockstep {
@@ -33,8 +35,6 @@ constexpr std::chrono::milliseconds kMaxPause{100};
 // An attempt with less time would probably time out, and turn "nothing was done" into "unknown".
 constexpr std::chrono::milliseconds kMinAttempt{50};
 constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
-// A node's response to a command that was in flight when the node lost leadership.
-constexpr std::string_view kStatusUnknown = R"("code":-1007,)";
 // The headers that a node reads. All others concern only the client's connection to this process.
 constexpr std::array<std::string_view, 6> kForwardedHeaders = {
     "X-MBX-APIKEY", "Authorization",          "X-MBX-TIME-UNIT",
@@ -64,7 +64,19 @@ bool MayHaveArrived(const Status& error) {
   return error.code() != StatusCode::kUnavailable && error.code() != StatusCode::kInvalidArgument;
 }
 
+// A node of release 0.4 does not say, so only its successes count.
+bool IsDecided(const HttpResult& response) {
+  const std::string_view header = response.Header(kDecidedHeader);
+  return header.empty() ? response.status == kHttpOk : header == "true";
+}
+
 }  // namespace
+
+std::int64_t ErrorCodeOf(std::string_view body) {
+  std::int64_t code = 0;
+  JsonReader(ParseJson(body)).Take("code", code);
+  return code;
+}
 
 struct ClusterCalls::Call {
   std::string cluster;
@@ -97,7 +109,7 @@ RelayedRequest ToRelayedRequest(const HttpRequest& request) {
   }
   // A node that trusts this process rate-limits the client's address instead of the relay's.
   relayed.headers.emplace_back("X-Forwarded-For", request.peer_address());
-  relayed.headers.emplace_back("Via", "1.1 lockstep");  // RFC 9110 §7.6.3
+  relayed.headers.emplace_back("Via", kViaRelay);
   return relayed;
 }
 
@@ -125,10 +137,6 @@ HttpResult ClusterCalls::UnavailableResponse(const std::string& cluster, bool ma
   HttpResult response{.status = error.status, .body = {}, .headers = {{"Retry-After", "1"}}};
   AppendErrorJson(response.body, error);
   return response;
-}
-
-bool ClusterCalls::IsUnknown(const HttpResult& response) {
-  return response.status == kHttpUnavailable && response.body.contains(kStatusUnknown);
 }
 
 void ClusterCalls::Send(const std::string& cluster, Recipient recipient,
@@ -231,13 +239,18 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
     return Retry(call);
   }
   if (response->status == kHttpUnavailable) {
-    call->may_have_executed = call->may_have_executed || IsUnknown(*response);
+    call->may_have_executed = call->may_have_executed ||
+                              ErrorCodeOf(response->body) == MakeError(ErrorKind::kTimeout).code;
     call->last = std::move(*response);
     call->avoid = call->address;
     return Retry(call);
   }
   if (call->recipient == Recipient::kLeader) {
     RecordLeader(call->cluster, call->address);
+  }
+  if (call->may_have_executed && call->request->method != HttpMethod::kGet &&
+      !IsDecided(*response)) {
+    return call->done(UnavailableResponse(call->cluster, true));
   }
   if (call->hops > 0 && call->address_cluster != call->cluster) {
     response->headers.emplace_back(kRedirectedToHeader, call->address_cluster);

@@ -6,6 +6,9 @@
 // the same bytes until it gets a response or the deadline passes. Retries are safe, because a
 // cluster executes the same signed bytes only once and repeats its response. If a cluster does not
 // respond, the client gets a 503 that names the cluster.
+//
+// Once an attempt may have executed, only the log can refuse the request. Any other refusal of a
+// later attempt, such as that of an old timestamp, becomes "execution status unknown".
 // Threads: the loop thread.
 // Lifetime: same as HttpClient.
 #pragma once
@@ -40,6 +43,9 @@ struct RelayedRequest {
 
 // Returns a random value for the `nonce` parameter, which makes an unsigned request safe to resend.
 [[nodiscard]] std::string NewNonce();
+
+// Returns the `code` of an error in Binance's format; 0 for any other text.
+[[nodiscard]] std::int64_t ErrorCodeOf(std::string_view body);
 
 // Added to a response that came from another cluster than the one that was asked: its name.
 inline constexpr std::string_view kRedirectedToHeader = "X-Lockstep-Redirected-To";
@@ -82,8 +88,6 @@ class ClusterCalls {
   // means that a node received the request but did not respond.
   [[nodiscard]] static HttpResult UnavailableResponse(const std::string& cluster,
                                                       bool may_have_executed);
-  // Whether the response says that the request may or may not have been executed.
-  [[nodiscard]] static bool IsUnknown(const HttpResult& response);
 
  private:
   struct Call;

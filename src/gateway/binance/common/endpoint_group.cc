@@ -5,11 +5,13 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "base/strong_id.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
-#include "gateway/api/command_outcome.h"
+#include "gateway/api/crossings.h"
+#include "gateway/api/endpoint.h"
 #include "gateway/api/engine_queries.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/command_bytes.h"
@@ -21,14 +23,6 @@
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
-
-ApiResponse MissingFundsResponse(const ReferenceData& reference, const MissingFunds& missing) {
-  ApiResponse response = ErrorResponse(MakeError(ErrorKind::kFundsElsewhere));
-  const AssetInfo* const asset = reference.FindAsset(missing.asset);
-  response.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
-                     R"(","units":)" + std::to_string(missing.units) + "}";
-  return response;
-}
 
 void EndpointGroup::TestOrder(const ApiCall& call, const PlaceRequest& request,
                               std::function<void(sbe::RejectReason::Value)> then) {
@@ -60,6 +54,33 @@ void EndpointGroup::RespondWithTrades(const ApiCall& call, ParameterReader& read
       [account = call.identity.account, id = symbol->id, only_order,
        range](const HistoryView& view) { return view.Fills(account, id, only_order, range); },
       std::move(write));
+}
+
+void EndpointGroup::RespondWithBalances(
+    const ApiCall& call, std::function<void(JsonWriter&, const QueryResponse&)> write,
+    std::string only_asset) {
+  auto respond = [this, call = ApiCall(call), write = std::move(write),
+                  only_asset = std::move(only_asset)](const QueryResponse& wallet) {
+    ApiResponse response =
+        wallet.reason == sbe::RejectReason::NONE || call.endpoint->id != EndpointId::kAccount
+            ? JsonResponse(call.microseconds, [&](JsonWriter& json) { write(json, wallet); })
+            : ErrorResponse(MakeError(ErrorKind::kRejectedApiKey));
+    if (call.wants_crossings) {
+      Crossings crossings = state_.migrations.Report(state_.reference, state_.partition, wallet);
+      if (!only_asset.empty()) {
+        std::erase_if(crossings.locks, [&](const auto& lock) { return lock.asset != only_asset; });
+        std::erase_if(crossings.transfers.transfers,
+                      [&](const auto& transfer) { return transfer.asset_name != only_asset; });
+      }
+      response.crossings = ToJson(crossings);
+    }
+    call.reply->Send(std::move(response));
+  };
+  const auto query =
+      call.wants_crossings ? &EngineQueries::QueryWallet : &EngineQueries::QueryBalances;
+  if (!(queries_.*query)(call.identity.account, call.received_ns, std::move(respond))) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
 }
 
 void EndpointGroup::RespondWithProfile(

@@ -33,10 +33,6 @@ struct EndpointContext {
   EngineQueries& queries;
 };
 
-// Tells an edge how much is missing. The edge fetches the funds and resends the request.
-[[nodiscard]] ApiResponse MissingFundsResponse(const ReferenceData& reference,
-                                               const MissingFunds& missing);
-
 class EndpointGroup {
  public:
   explicit EndpointGroup(const EndpointContext& context)
@@ -85,6 +81,12 @@ class EndpointGroup {
   // trades.
   void RespondWithTrades(const ApiCall& call, ParameterReader& reader, int max_hours,
                          std::function<void(JsonWriter&, const StoredFill&)> write);
+
+  // Queries the account's balances, and responds with the JSON that `write` produces from them.
+  // `only_asset`, if set, names the one asset whose crossings an edge needs.
+  void RespondWithBalances(const ApiCall& call,
+                           std::function<void(JsonWriter&, const QueryResponse&)> write,
+                           std::string only_asset = {});
 
   // Queries the account's profile, and responds with the JSON that `write` produces from it.
   void RespondWithProfile(const ApiCall& call,

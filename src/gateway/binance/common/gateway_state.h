@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/strong_id.h"
 #include "client/routing/partition_view.h"
+#include "gateway/binance/common/migration_records.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "protocol/contract_mark.h"
 #include "protocol/contracts.h"
@@ -31,6 +32,7 @@ struct GatewayState {
   std::map<SymbolId, FeedRows> feeds = {};      // the price feeds of each contract
   // Whether an unfillable futures FOK order gets -5021, instead of a response with status EXPIRED.
   bool rejects_unfilled_fok = false;
+  MigrationRecords migrations = {};
 
   [[nodiscard]] ContractMark MarkOf(SymbolId symbol) const {
     const auto known = marks.find(symbol);

@@ -1,13 +1,34 @@
 #include "gateway/binance/common/order_submitter.h"
 
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string_view>
 #include <utility>
 
+#include "base/clock.h"
+#include "base/counter.h"
 #include "base/hex.h"
+#include "base/strong_id.h"
+#include "client/routing/partition_view.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/leader_router.h"
+#include "gateway/api/signed_requests.h"
+#include "gateway/api/symbol_router.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/long_responses.h"
+#include "gateway/commands_in_flight.h"
+#include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
+#include "gateway/funding/funds_wait.h"
+#include "gateway/gateway_counters.h"
+#include "gateway/ingress_adapter.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/ChangeHolding.h"
+#include "lockstep_sbe/FundsMissing.h"
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
@@ -60,13 +81,12 @@ void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes c
     return call.Reject(MakeError(*refusal_));
   }
   WrittenCommand written;
-  const auto was_written = in_flight_.Send(written, [&] {
-    return orders_.in_flight() < limits_.max_in_flight &&
-           ingress_.SubmitCommand(command.bytes(),
-                                  {session_, call.identity.account,
-                                   call.may_transfer ? kCommandMayTransfer : std::uint16_t{0}},
-                                  call.received_ns);
-  });
+  const PartitionView* const partition = symbol_router_.partition();
+  const bool may_wait = partition != nullptr && partition->shortfalls().has_sources() &&
+                        MayLackFunds(command.bytes());
+  const auto was_written = orders_.in_flight() < limits_.max_in_flight
+                               ? Write(written, call, command, may_wait, call.received_ns)
+                               : CommandsInFlight::Written::kRingFull;
   switch (was_written) {
     case CommandsInFlight::Written::kYes:
       break;
@@ -88,9 +108,20 @@ void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes c
   if (order.is_cancel_all) {
     order.result = WrittenCommand::Result::kPart;  // it may begin without an event
   }
-  if (leader_router_.is_clustered() || symbol_router_.partition() != nullptr) {
+  if (leader_router_.is_clustered() || partition != nullptr) {
     order.retry = std::make_unique<OrderRetry>(OrderRetry{.call = call, .command = command});
   }
+}
+
+CommandsInFlight::Written OrderSubmitter::Write(WrittenCommand& record, const ApiCall& call,
+                                                CommandBytes& command, bool may_wait,
+                                                std::int64_t received_ns) {
+  return in_flight_.Send(record, [&] {
+    return ingress_.SubmitCommand(
+        command.bytes(),
+        {session_, call.identity.account, may_wait ? kCommandMayTransfer : std::uint16_t{0}},
+        received_ns);
+  });
 }
 
 void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
@@ -100,6 +131,13 @@ void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
   const auto order = orders_.Find({event.account.value(), RequestIdOfEvent(event.message())});
   if (order == orders_.end()) {
     return;  // the outcome was already reported as unknown
+  }
+  if (event.template_id == sbe::FundsMissing::sbeTemplateId()) {
+    if (order->funds == nullptr) {
+      order->funds = std::make_unique<FundsWait>(symbol_router_.partition()->shortfalls(),
+                                                 clock_.WallNs(), FundsWait::Search::kFresh);
+    }
+    return order->funds->Ask(event.message(), clock_.WallNs());
   }
   order->outcome.Add(event.template_id, event.message());
   if (!order->is_cancel_all || order->outcome.EndsCancelAll()) {
@@ -162,6 +200,14 @@ void OrderSubmitter::Complete(Orders::Place order) {
       outcome.rejects.front() == sbe::RejectReason::SYMBOL_MOVES) {
     return HoldMigrating(order);
   }
+  if (order->funds != nullptr && outcome.WasRejected() &&
+      outcome.rejects.back() == sbe::RejectReason::FUNDS_MISSING) {
+    order->awaits_funds = true;
+    if (AwaitFunds(order)) {
+      unfunded_.push_back(order->key);
+    }
+    return;
+  }
   Respond(order, outcome);
 }
 
@@ -177,6 +223,45 @@ void OrderSubmitter::Respond(Orders::Place order, const CommandOutcome& outcome)
     return;
   }
   orders_.Respond(order, std::move(response));
+}
+
+// ---- funds on other clusters ----
+
+void OrderSubmitter::ReviewUnfunded() {
+  for (const RequestKey& key : std::exchange(unfunded_, {})) {
+    if (const auto order = orders_.Find(key);
+        order != orders_.end() && order->awaits_funds && AwaitFunds(order)) {
+      unfunded_.push_back(key);
+    }
+  }
+}
+
+// The log has the request as undecided, so any node may execute it again.
+bool OrderSubmitter::AwaitFunds(Orders::Place order) {
+  const std::int64_t now_ns = clock_.WallNs();
+  const FundsWait::Progress progress = order->funds->Check(now_ns);
+  if (progress == FundsWait::Progress::kUnderWay && in_flight_.AcceptsCommands() && !refusal_) {
+    return true;
+  }
+  OrderRetry& retry = *order->retry;
+  WrittenCommand written;
+  const auto was_written = refusal_ ? CommandsInFlight::Written::kNotLeading
+                                    : Write(written, retry.call, retry.command,
+                                            progress != FundsWait::Progress::kFailed, now_ns);
+  if (was_written == CommandsInFlight::Written::kYes) {
+    static_cast<WrittenCommand&>(*order) = written;
+    order->outcome = {};
+    order->is_touched = false;
+    order->awaits_funds = false;
+  } else if (was_written == CommandsInFlight::Written::kNotLeading && !refusal_) {
+    PassWaiters(*order, INT64_MAX);
+    orders_.Remove(order);
+  } else if (refusal_ || order->funds->IsOverdue(now_ns)) {
+    orders_.Respond(order, ErrorResponse(MakeError(refusal_.value_or(ErrorKind::kBusy))));
+  } else {
+    return true;
+  }
+  return false;
 }
 
 // ---- symbol migration ----
@@ -216,17 +301,19 @@ void OrderSubmitter::ReviewMigrating() {
 
 void OrderSubmitter::OnResolution(Resolution resolution, Orders::Table::Commands& orders) {
   for (OrderInFlight& order : orders) {
-    const Waiters waiters = orders_.Release(order);
-    if (resolution != Resolution::kNeverHappened) {
-      SendToAll(waiters, ErrorResponse(MakeError(ErrorKind::kTimeout)));
-      continue;
+    if (resolution == Resolution::kNeverHappened) {
+      PassWaiters(order, in_flight_.HeldUntil(order));
+    } else {
+      SendToAll(orders_.Release(order), ErrorResponse(MakeError(ErrorKind::kTimeout)));
     }
-    const std::int64_t until_ns = in_flight_.HeldUntil(order);
-    for (const auto& waiter : waiters) {
-      ApiCall call = order.retry->call;
-      call.reply = waiter;
-      PassToLeaderRouter(call, order.symbol, order.retry->command, order.build_response, until_ns);
-    }
+  }
+}
+
+void OrderSubmitter::PassWaiters(OrderInFlight& order, std::int64_t until_ns) {
+  for (const auto& waiter : orders_.Release(order)) {
+    ApiCall call = order.retry->call;
+    call.reply = waiter;
+    PassToLeaderRouter(call, order.symbol, order.retry->command, order.build_response, until_ns);
   }
 }
 

@@ -4,7 +4,8 @@
 // executes nothing twice: when it reports a duplicate, the response is rebuilt from history. If
 // this node loses leadership or its storage fails, a command without events gets a resolution
 // (commands_in_flight.h). One that was never logged goes to leader_router.h as a new request; one
-// with an unknown outcome gets kTimeout.
+// with an unknown outcome gets kTimeout. A command that lacks funds is sent again once the account's
+// other clusters have been searched (gateway/funding/funds_wait.h). Later requests overtake it.
 //
 // Threads: the trading loop.
 #pragma once
@@ -27,6 +28,7 @@
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
+#include "gateway/funding/funds_wait.h"
 #include "gateway/gateway_counters.h"
 #include "gateway/ingress_adapter.h"
 
@@ -63,6 +65,8 @@ struct OrderInFlight : SignedRequest {
   bool is_touched = false;  // has had events that are not an earlier part of a CancelAll
   LogTimestamps log;
   std::unique_ptr<OrderRetry> retry;  // null on a standalone node without a Coordinator
+  std::unique_ptr<FundsWait> funds;   // null until the command has lacked funds
+  bool awaits_funds = false;
 };
 
 class OrderSubmitter final : public EgressSession, private CommandTable<OrderInFlight>::User {
@@ -102,7 +106,10 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
     orders_.EvictExpiredResponses();
     orders_.PrefaultResponses();
     ReviewMigrating();
+    ReviewUnfunded();
   }
+  // Resends the commands whose wait for funds is over. Call it when a fetch ends.
+  void ReviewUnfunded();
   // Serves, redirects or rejects the requests that are held for a migration. Call it when a symbol
   // reopens here or leaves this cluster.
   void ReviewMigrating();
@@ -115,12 +122,18 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
  private:
   using Orders = SignedRequests<OrderInFlight>;
 
+  [[nodiscard]] CommandsInFlight::Written Write(WrittenCommand& record, const ApiCall& call,
+                                                CommandBytes& command, bool may_wait,
+                                                std::int64_t received_ns);
   void Complete(Orders::Place order);
+  // Returns whether the order still waits.
+  [[nodiscard]] bool AwaitFunds(Orders::Place order);
   void Respond(Orders::Place order, const CommandOutcome& outcome);
   // Holds an order that the engine rejected because its symbol is migrating. The order later
   // becomes a new request, here or on the other cluster.
   void HoldMigrating(Orders::Place order);
   void OnResolution(Resolution resolution, Orders::Table::Commands& orders) override;
+  void PassWaiters(OrderInFlight& order, std::int64_t until_ns);
   void PassToLeaderRouter(const ApiCall& call, SymbolId symbol, const CommandBytes& command,
                           ResponseBuilder build_response, std::int64_t until_ns);
 
@@ -142,6 +155,7 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
     std::int64_t until_ns;
   };
   std::vector<MigratingOrder> migrating_;
+  std::vector<RequestKey> unfunded_;
   std::optional<ErrorKind> refusal_;
   Orders orders_;
   std::vector<Orders::Place> touched_;  // received events since the last flush

@@ -5,10 +5,18 @@
 #include <string_view>
 #include <utility>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/command_bytes.h"
+#include "gateway/binance/common/order_request.h"
 #include "gateway/binance/futures/contract_json.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_order_parameters.h"
 #include "protocol/contracts.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -39,11 +47,7 @@ void SettingEndpoints::Change(const ApiCall& call, const PositionRequest& reques
                               ChangeResponses responses) {
   submitter_.Submit(call, request.symbol,
                     CommandBytes::ChangeHolding(request, call.identity.request_id),
-                    [responses = std::move(responses),
-                     &reference = state_.reference](const CommandOutcome& outcome) {
-                      if (outcome.missing) {
-                        return MissingFundsResponse(reference, *outcome.missing);
-                      }
+                    [responses = std::move(responses)](const CommandOutcome& outcome) {
                       if (outcome.WasRejected()) {
                         const sbe::RejectReason::Value reason = outcome.rejects.front();
                         const auto own = responses.errors.find(reason);

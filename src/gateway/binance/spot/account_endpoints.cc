@@ -5,12 +5,19 @@
 #include <vector>
 
 #include "auth/key_store.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/spot/commission.h"
 #include "gateway/binance/spot/exchange_info.h"
 #include "gateway/binance/spot/order_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
+#include "history/api/history.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -206,15 +213,9 @@ void AccountEndpoints::Account(const ApiCall& call, ParameterReader& reader) {
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  const auto respond = [this, call, omit_zero](const QueryResponse& result) {
-    if (result.reason != sbe::RejectReason::NONE) {
-      return call.Reject(MakeError(ErrorKind::kRejectedApiKey));
-    }
-    call.SendJson([&](JsonWriter& json) { WriteAccount(json, call, state_, result, omit_zero); });
-  };
-  if (!queries_.QueryBalances(call.identity.account, call.received_ns, respond)) {
-    call.Reject(MakeError(ErrorKind::kBusy));
-  }
+  RespondWithBalances(call, [this, call, omit_zero](JsonWriter& json, const QueryResponse& wallet) {
+    WriteAccount(json, call, state_, wallet, omit_zero);
+  });
 }
 
 void AccountEndpoints::OrderRateLimit(const ApiCall& call, ParameterReader& reader) {

@@ -1,13 +1,20 @@
 #include "gateway/binance/spot/order_responses.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "gateway/binance/common/endpoint_group.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/binance/common/order_request.h"
 #include "gateway/binance/spot/order_json.h"
+#include "history/api/history.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -83,9 +90,6 @@ const StoredOrder& FindRequested(const OrderIds& ids, const std::vector<StoredOr
 
 ApiResponse PlaceResponse(const ResponseStyle& style, const PlaceRequest& request,
                           const CommandOutcome& outcome) {
-  if (outcome.missing) {
-    return MissingFundsResponse(style.reference, *outcome.missing);
-  }
   if (!outcome.placed) {
     return FailureResponse(outcome, RejectedAction::kPlace);
   }
@@ -143,9 +147,6 @@ ApiResponse AmendResponse(const ResponseStyle& style, const CommandOutcome& outc
 
 ApiResponse CancelReplaceResponse(const ResponseStyle& style, const CancelReplaceRequest& request,
                                   const CommandOutcome& outcome) {
-  if (outcome.missing) {
-    return MissingFundsResponse(style.reference, *outcome.missing);
-  }
   const bool cancelled = !outcome.cancelled.empty();
   if ((!cancelled && !outcome.WasRejected()) || IsIncomplete(outcome)) {
     return Unexpected();
@@ -167,9 +168,6 @@ ApiResponse CancelReplaceResponse(const ResponseStyle& style, const CancelReplac
 
 ApiResponse PlaceListResponse(const ResponseStyle& style, const CommandOutcome& outcome,
                               ResponseType response_type) {
-  if (outcome.missing) {
-    return MissingFundsResponse(style.reference, *outcome.missing);
-  }
   if (!outcome.list) {
     return FailureResponse(outcome, RejectedAction::kPlace);
   }

@@ -189,7 +189,7 @@ void TradeEndpoints::ReplaceWithoutCancel(const ApiCall& call,
                [style = ResponseStyle{state_.reference, call.microseconds},
                 place = request.place](const CommandOutcome& outcome) {
                  const ApiResponse placed = PlaceResponse(style, place, outcome);
-                 return outcome.missing ? placed : CombineHalves(NotAllowed(), &placed);
+                 return CombineHalves(NotAllowed(), &placed);
                });
 }
 

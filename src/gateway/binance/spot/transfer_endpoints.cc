@@ -2,11 +2,21 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
 #include <vector>
 
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
+#include "history/api/history.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -148,10 +158,11 @@ void TransferEndpoints::Fetch(const ApiCall& call) {
   if (asset == nullptr) {
     return call.Reject(MakeError(ErrorKind::kInvalidParameter, "asset"));
   }
-  // No Coordinator would complete a transfer to this cluster itself, or to an unknown one.
+  // No Coordinator would complete a transfer to this cluster itself, or to an unknown one. A cluster
+  // that fetches its own funds needs no edge's help.
   const auto map = state_.partition == nullptr ? nullptr : state_.partition->state();
   if (map == nullptr || map->map().FindCluster(call.fetch->to) == nullptr ||
-      call.fetch->to == state_.partition->own()) {
+      call.fetch->to == state_.partition->own() || FetchesOwnFunds(*map, call.fetch->to)) {
     return call.Reject(MakeError(ErrorKind::kInvalidParameter, "cluster"));
   }
   submitter_.Submit(call, SymbolId(),

@@ -1,16 +1,26 @@
 #include "gateway/binance/spot/user_events.h"
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <utility>
 
+#include "base/strong_id.h"
 #include "gateway/binance/common/enum_names.h"
+#include "gateway/binance/common/gateway_state.h"
+#include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/spot/order_json.h"
+#include "gateway/egress_publisher.h"
+#include "history/api/history.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "protocol/entry.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -43,10 +53,12 @@ void WriteListStatus(JsonWriter& json, sbe::OrderListReport& report, const Symbo
 
 class SpotEventWriter final : public UserEventWriter {
  public:
-  SpotEventWriter(const GatewayState& state, std::uint32_t subscription_id, bool microseconds)
+  SpotEventWriter(const GatewayState& state, std::uint32_t subscription_id, bool microseconds,
+                  bool for_edge)
       : UserEventWriter(R"({"subscriptionId":)" + std::to_string(subscription_id) + R"(,"event":)",
                         microseconds),
-        state_(state) {}
+        state_(state),
+        for_edge_(for_edge) {}
 
   void OnEvent(const PrivateEvent& event, UserStream& stream) override;
   void Flush(UserStream& stream) override;
@@ -59,14 +71,18 @@ class SpotEventWriter final : public UserEventWriter {
   };
 
   void OnReport(sbe::ExecutionReport& report, UserStream& stream);
-  void OnBalanceUpdate(sbe::BalanceUpdate& update, UserStream& stream);
+  void OnBalanceUpdate(sbe::BalanceUpdate& update, bool is_transfer, UserStream& stream);
 
   const GatewayState& state_;
+  const bool for_edge_;
+  std::uint64_t sequence_ = 0;          // of the latest event
+  bool has_transfer_ = false;           // since the last flush
   std::map<AssetId, Balance> changed_;  // since the last flush
   std::int64_t changed_at_ns_ = 0;
 };
 
 void SpotEventWriter::OnEvent(const PrivateEvent& event, UserStream& stream) {
+  sequence_ = std::max(sequence_, event.private_sequence);
   if (event.template_id == sbe::ExecutionReport::sbeTemplateId()) {
     auto report = Decode<sbe::ExecutionReport>(event.message());
     OnReport(report, stream);
@@ -80,7 +96,7 @@ void SpotEventWriter::OnEvent(const PrivateEvent& event, UserStream& stream) {
     }
   } else if (event.template_id == sbe::BalanceUpdate::sbeTemplateId()) {
     auto update = Decode<sbe::BalanceUpdate>(event.message());
-    OnBalanceUpdate(update, stream);
+    OnBalanceUpdate(update, event.is_transfer, stream);
   }
 }
 
@@ -97,13 +113,18 @@ void SpotEventWriter::OnReport(sbe::ExecutionReport& report, UserStream& stream)
   });
 }
 
-void SpotEventWriter::OnBalanceUpdate(sbe::BalanceUpdate& update, UserStream& stream) {
+void SpotEventWriter::OnBalanceUpdate(sbe::BalanceUpdate& update, bool is_transfer,
+                                      UserStream& stream) {
   const AssetInfo* const asset = state_.reference.FindAsset(AssetId(update.asset()));
   if (asset == nullptr) {
     return;
   }
   changed_[asset->id] = {update.free(), update.locked()};
   changed_at_ns_ = update.header().timestampNs();
+  if (for_edge_ && is_transfer) {
+    has_transfer_ = true;
+    return;
+  }
   stream.Send([&](JsonWriter& json) {
     json.BeginObject();
     json.Field("e", "balanceUpdate");
@@ -122,6 +143,14 @@ void SpotEventWriter::Flush(UserStream& stream) {
   }
   stream.Send([&](JsonWriter& json) {
     json.BeginObject();
+    if (for_edge_) {
+      json.BeginObject("crossings");
+      json.Field("account", stream.identity().account.value());
+      json.Field("sequence", sequence_);
+      json.Field("migrations", state_.migrations.version());
+      json.Field("hasTransfer", std::exchange(has_transfer_, false));
+      json.EndObject();
+    }
     json.Field("e", "outboundAccountPosition");
     json.TimeField("E", state_.clock.WallNs());
     json.TimeField("u", changed_at_ns_);
@@ -153,8 +182,8 @@ void SpotEventWriter::SendTerminated(UserStream& stream) {
 
 std::unique_ptr<UserEventWriter> NewSpotEventWriter(const GatewayState& state,
                                                     std::uint32_t subscription_id,
-                                                    bool microseconds) {
-  return std::make_unique<SpotEventWriter>(state, subscription_id, microseconds);
+                                                    bool microseconds, bool for_edge) {
+  return std::make_unique<SpotEventWriter>(state, subscription_id, microseconds, for_edge);
 }
 
 }  // namespace lockstep

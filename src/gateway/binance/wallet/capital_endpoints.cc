@@ -90,14 +90,13 @@ void CapitalEndpoints::RequireNoHold(const ApiCall& call, ParameterReader& reade
 }
 
 void CapitalEndpoints::Submit(const ApiCall& call, const CommandBytes& command) {
-  submitter_.Submit(call, SymbolId(), command, [this](const CommandOutcome& outcome) {
+  submitter_.Submit(call, SymbolId(), command, [](const CommandOutcome& outcome) {
     const auto write_id = [&](JsonWriter& json) {
       if (outcome.payment_id != 0) {
         json.Field("id", std::to_string(outcome.payment_id));
       }
     };
-    return WalletRejection(state_.reference, outcome)
-        .value_or(ApiResponse{.body = JsonObject(write_id)});
+    return WalletRejection(outcome).value_or(ApiResponse{.body = JsonObject(write_id)});
   });
 }
 
@@ -137,13 +136,12 @@ void CapitalEndpoints::AssignAddress(const ApiCall& call, const std::string& coi
     return;
   }
   const auto fill = [&](auto& codec) { codec.putNetwork(network.bytes.data()); };
-  const auto respond = [this, coin, endpoint = call.endpoint->id](const CommandOutcome& outcome) {
+  const auto respond = [coin, endpoint = call.endpoint->id](const CommandOutcome& outcome) {
     if (outcome.address != nullptr) {
       return DepositAddressResponse(endpoint, coin, *outcome.address);
     }
     // Without a rejection, a copy of this request has just assigned the address; a retry finds it.
-    return WalletRejection(state_.reference, outcome)
-        .value_or(ErrorResponse(MakeError(ErrorKind::kBusy)));
+    return WalletRejection(outcome).value_or(ErrorResponse(MakeError(ErrorKind::kBusy)));
   };
   submitter_.Submit(call, SymbolId(),
                     CommandBytes::Of<sbe::AssignDepositAddress>(call.identity.request_id, fill),

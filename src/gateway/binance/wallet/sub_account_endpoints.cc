@@ -8,11 +8,21 @@
 #include <utility>
 #include <vector>
 
+#include "base/strong_id.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/wallet/wallet_requests.h"
+#include "history/api/books.h"
 #include "lockstep_sbe/InternalTransfer.h"
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/custody.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
@@ -70,10 +80,9 @@ void SubAccountEndpoints::AsPayer(const ApiCall& call, ParameterReader& reader,
 }
 
 void SubAccountEndpoints::Transfer(const ApiCall& call, ParameterReader& reader) {
-  const auto respond = [this](const CommandOutcome& outcome) {
+  const auto respond = [](const CommandOutcome& outcome) {
     const auto write_id = [&](JsonWriter& json) { json.Field("tranId", outcome.payment_id); };
-    return WalletRejection(state_.reference, outcome)
-        .value_or(ApiResponse{.body = JsonObject(write_id)});
+    return WalletRejection(outcome).value_or(ApiResponse{.body = JsonObject(write_id)});
   };
   AsPayer(call, reader, [&](const ApiCall& payer, const Request& transfer) {
     const auto fill = [&](auto& codec) {

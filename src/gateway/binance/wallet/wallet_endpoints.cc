@@ -189,14 +189,12 @@ void WalletEndpoints::UserAssets(const ApiCall& call, ParameterReader& reader) {
       json.EndObject();
     }
   };
-  const auto respond = [call, write](const QueryResponse& response) {
-    call.SendJson([&](JsonWriter& json) {
-      json.List(response.balances, [&](const AssetBalance& balance) { write(json, balance); });
-    });
-  };
-  if (!queries_.QueryBalances(call.identity.account, call.received_ns, respond)) {
-    call.Reject(MakeError(ErrorKind::kBusy));
-  }
+  RespondWithBalances(
+      call,
+      [write](JsonWriter& json, const QueryResponse& wallet) {
+        json.List(wallet.balances, [&](const AssetBalance& balance) { write(json, balance); });
+      },
+      name);
 }
 
 void WalletEndpoints::AssetDetail(const ApiCall& call, ParameterReader& reader) {
@@ -226,18 +224,17 @@ void WalletEndpoints::AssetDetail(const ApiCall& call, ParameterReader& reader) 
 }
 
 void WalletEndpoints::Coins(const ApiCall& call, ParameterReader& /*reader*/) {
-  if (state_.reference.custody_terms().empty()) {
+  // An edge adds the other clusters' balances to the custody cluster's coins.
+  const auto map = call.wants_crossings ? state_.partition->state() : nullptr;
+  if (state_.reference.custody_terms().empty() &&
+      (map == nullptr || map->map().custody_cluster == state_.partition->own())) {
     return call.reply->Send({.body = "[]"});
   }
   const auto query_balances = [this, call](const QueryResponse& withdrawing) {
-    const auto respond = [this, call,
-                          rows = withdrawing.custody.balances](const QueryResponse& response) {
-      call.SendJson(
-          [&](JsonWriter& json) { WriteCoins(json, state_.reference, response.balances, rows); });
-    };
-    if (!queries_.QueryBalances(call.identity.account, call.received_ns, respond)) {
-      call.Reject(MakeError(ErrorKind::kBusy));
-    }
+    RespondWithBalances(call, [this, rows = withdrawing.custody.balances](
+                                  JsonWriter& json, const QueryResponse& wallet) {
+      WriteCoins(json, state_.reference, wallet.balances, rows);
+    });
   };
   if (!queries_.QueryCustody(QueryKind::kWithdrawing, call.identity.account, 0, call.received_ns,
                              query_balances)) {

@@ -13,7 +13,6 @@
 #include "gateway/api/api_error.h"
 #include "gateway/api/command_outcome.h"
 #include "gateway/api/parameter_reader.h"
-#include "gateway/binance/common/endpoint_group.h"
 #include "gateway/binance/common/history_range.h"
 #include "gateway/ledger/address_patterns.h"
 #include "history/api/books.h"
@@ -87,11 +86,7 @@ ApiError SecondFactorError() {
               "permission."};
 }
 
-std::optional<ApiResponse> WalletRejection(const ReferenceData& reference,
-                                           const CommandOutcome& outcome) {
-  if (outcome.missing) {
-    return MissingFundsResponse(reference, *outcome.missing);
-  }
+std::optional<ApiResponse> WalletRejection(const CommandOutcome& outcome) {
   if (outcome.WasRejected()) {
     return ErrorResponse(MakeWalletError(outcome.rejects.back()));
   }

@@ -23,8 +23,7 @@ namespace lockstep {
 [[nodiscard]] ApiError SecondFactorError();
 
 // Returns the response to a rejected command, and nullopt if the command succeeded.
-[[nodiscard]] std::optional<ApiResponse> WalletRejection(const ReferenceData& reference,
-                                                         const CommandOutcome& outcome);
+[[nodiscard]] std::optional<ApiResponse> WalletRejection(const CommandOutcome& outcome);
 
 // Returns whether the asset has the ISO 4217 code of a currency that Binance's clients treat as fiat.
 [[nodiscard]] bool IsFiat(const AssetInfo& asset);

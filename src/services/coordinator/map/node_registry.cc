@@ -2,10 +2,22 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
 #include <string_view>
+#include <utility>
+#include <vector>
 
+#include "base/clock.h"
+#include "base/status.h"
 #include "base/time_units.h"
+#include "client/routing/partition_map.h"
+#include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "net/io_thread.h"
+#include "protocol/text/exchange_info_parts.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {
@@ -143,10 +155,12 @@ void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& response) 
     report.role = RoleOf(*status);
     report.term = std::max<std::int64_t>(0, status->term);
     report.applied_position = status->applied;
+    report.rules = status->rules;
     node.last_response_ns = now_ns;
   }
   const bool has_changed = !std::exchange(node.was_polled, true) ||
-                           report.role != node.report.role || report.term != node.report.term;
+                           report.role != node.report.role || report.term != node.report.term ||
+                           report.rules != node.report.rules;
   node.report = std::move(report);
   if (has_changed) {
     OnChange();
