@@ -2093,6 +2093,7 @@ components:
               number: {type: integer}
               next: {type: integer, description: The number that the target expects next; on the source a tag of the timeline}
               units: {type: integer, format: int64, description: The amount that was SENT}
+              inTransit: {type: boolean, description: 'Nothing was sent, but funds of the wallet were on their way during the search'}
               state: {type: string, enum: [SENT, CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, CONFLICT, REPEATED]}
     Shortfalls:
       description: Up to 150 shortfalls, each handed out once; none if the request reports results

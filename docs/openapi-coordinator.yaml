@@ -595,6 +595,7 @@ components:
         term: {type: integer, description: 'The term of the node''s log, or 0 for a standalone exchange'}
         appliedPosition: {type: integer}
         ageMs: {type: integer, description: 'Milliseconds since the node''s last response, or -1 if it has never responded'}
+        rules: {type: integer, description: 'The rules in force, or 0 if they are unknown'}
     Redirect:
       type: object
       description: A node's 307 response to a request for another cluster's symbol

@@ -194,8 +194,13 @@ def test_a_batch_gets_both_assets_and_places_each_order_once(poor_on_b):
     assert len(poor_on_b.open_orders()) == 4
 
 
-@pytest.mark.parametrize("target", ["A", "NOWHERE"])
-def test_a_node_sends_no_funds_to_itself_or_to_an_unknown_cluster(poor_on_b, target):
+def test_an_order_that_goes_directly_to_a_node_is_funded(poor_on_b):
+    response = requests.post(f"http://{poor_on_b.clusters.address('B')}/api/v3/order", data=BUY, headers=poor_on_b.headers, timeout=20)
+    assert response.json().get("status") == "NEW", response.text
+
+
+@pytest.mark.parametrize("target", ["A", "B", "NOWHERE"])
+def test_a_header_moves_no_funds(poor_on_b, target):
     headers = poor_on_b.headers | {"X-Lockstep-Fetch": f"{target} USDT 100"}
     response = requests.post(f"http://{poor_on_b.clusters.address('A')}/api/v3/order", data=BUY, headers=headers, timeout=20)
     assert response.status_code == 400 and "cluster" in response.json()["msg"]

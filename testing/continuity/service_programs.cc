@@ -27,7 +27,6 @@
 #include "services/auth/user_service.h"
 #include "services/coordinator/coordinator.h"
 #include "services/edge/edge_handler.h"
-#include "services/edge/order_funding.h"
 #include "services/relay/auth_relay.h"
 #include "services/relay/cluster_calls.h"
 #include "services/store/log_store.h"
@@ -142,8 +141,7 @@ Status RunEdge(Host& host) {
   IoThread loop;
   HttpClient client(loop);
   ClusterCalls calls(loop, client, clock, state, {});
-  OrderFunding funding(loop, clock, state);
-  EdgeHandler rest(calls, state, &funding);
+  EdgeHandler rest(loop, calls, state, true);
   AuthRelay auth(loop, {"auth1:80", "auth2:80"});
   LOCKSTEP_ASSIGN_OR_RETURN(const auto follower,
                             PartitionFollower::Start(FollowerOptions(host, view), clock));

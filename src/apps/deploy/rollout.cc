@@ -49,7 +49,7 @@ class Rollout {
     LOCKSTEP_ASSIGN_OR_RETURN(auto text, ReadTextFile(options.file));
     LOCKSTEP_ASSIGN_OR_RETURN(auto exchange, ReadExchangeDirectory(options.directory));
     LOCKSTEP_ASSIGN_OR_RETURN(auto applied, ReadAppliedLayout(options.directory));
-    exchange.SettleDuties(applied.layout, layout);
+    exchange.SettleDefaults(applied.layout, layout);
     LOCKSTEP_RETURN_IF_ERROR(CheckChange({layout, applied.layout, exchange}));
     LOCKSTEP_ASSIGN_OR_RETURN(auto live, LiveExchange::Open(options.directory, options.wait_s));
     Rollout rollout(options, {std::move(text), std::move(layout)}, std::move(applied),

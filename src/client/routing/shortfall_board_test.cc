@@ -50,6 +50,45 @@ TEST(ShortfallBoardTest, AnAccountWithoutFundsIsRefusedAtOnceAndCausesFewFetches
   EXPECT_NE(board.Post(7, 1, 1, Board::kMemoryNs), 0U);
 }
 
+TEST(ShortfallBoardTest, OnlyALaterSearchRefusesAFreshShortfall) {
+  Board board;
+  const std::uint64_t first = board.Post(7, 1, 1, 10, Board::Search::kFresh);
+  EXPECT_EQ(board.Take(20).size(), 1U);
+  EXPECT_EQ(board.Post(7, 1, 1, 30, Board::Search::kFresh), first);
+  board.End(first, false);
+  EXPECT_EQ(board.ProgressOf(first, 40, 10), Board::Progress::kFailed);
+  EXPECT_EQ(board.ProgressOf(first, 40, 30), Board::Progress::kArrived);
+  const std::uint64_t second = board.Post(7, 1, 1, 40, Board::Search::kFresh);
+  EXPECT_EQ(board.ProgressOf(second, 40, 40), Board::Progress::kUnderWay);
+}
+
+TEST(ShortfallBoardTest, ASearchFailsOnlyIfNoFundsWereOnTheirWay) {
+  Board board;
+  const auto search = [&](std::int64_t now_ns, bool ends_transfer) {
+    const std::uint64_t id = board.Post(7, 1, 1, now_ns, Board::Search::kFresh);
+    EXPECT_EQ(board.Take(now_ns).size(), 1U);
+    if (ends_transfer) {
+      board.OnTransfer(7, 1, false, now_ns + 1);
+    }
+    board.End(id, false);
+    return board.ProgressOf(id, now_ns + 2, now_ns);
+  };
+  board.OnTransfer(7, 1, true, 0);
+  EXPECT_FALSE(board.WasInTransit(7, 2, 0));
+  EXPECT_EQ(search(10, false), Board::Progress::kArrived);
+  EXPECT_EQ(search(20, true), Board::Progress::kArrived);
+  EXPECT_EQ(search(30, false), Board::Progress::kFailed);
+}
+
+TEST(ShortfallBoardTest, EndedFetchesLeaveRoomForOtherAccounts) {
+  Board board;
+  for (std::uint64_t account = 1; account <= 2 * Board::kMaxRemembered; ++account) {
+    const std::uint64_t id = board.Post(account, 1, 1, 0);
+    ASSERT_EQ(board.Take(0).size(), 1U);
+    board.End(id, false);
+  }
+}
+
 TEST(ShortfallBoardTest, NothingWaitsForAnAbsentCoordinatorOrAStalledFetch) {
   Board board;
   std::int64_t now_ns = Board::kTakeTimeoutNs;

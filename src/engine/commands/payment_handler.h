@@ -61,7 +61,7 @@ class PaymentHandler {
                : CheckAccountWithoutRow(state_, IsTargetRegistered(state_, current_.context, id),
                                         true);
   }
-  // The sender's free balance must cover the amount. Reports a shortfall if an edge can fetch it.
+  // The sender's free balance must cover the amount. Reports a shortfall if a gateway can fetch it.
   [[nodiscard]] RejectReason CheckFunds(std::uint32_t asset, std::int64_t amount) const {
     const std::int64_t missing =
         amount - state_.ledger.Of(state_.accounts.Find(current_.context.account), asset).free;

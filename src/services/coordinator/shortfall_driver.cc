@@ -24,6 +24,8 @@ constexpr const char* kShortfallsPath = "/admin/v1/transfers/shortfalls";
 // Both count polling intervals. A cluster that is silent for longer than an election is not asked.
 constexpr std::uint64_t kMaxSourceSilence = 15;
 constexpr std::uint64_t kMaxRoundAge = 50;
+constexpr std::int64_t kWatchIntervalNs = 100 * kNsPerMs;
+constexpr std::int64_t kWatchBurstNs = 100 * kWatchIntervalNs;
 // A node of release 0.4 refuses to wait for shortfalls.
 constexpr std::int64_t kWatchRetryNs = 2 * kNsPerSecond;
 // Allows for the time that a request takes to its source.
@@ -38,7 +40,6 @@ struct ShortfallDriver::Round {
   std::map<std::uint64_t, bool> has_funds;          // by shortfall id: whether any may have come
   std::map<std::string, std::uint64_t> in_transit;  // the last transfer of each source
   bool is_asking = true;
-  bool has_moved_funds = false;
   std::int64_t first_asked_ns = 0;
   std::uint64_t age = 0;
 };
@@ -66,23 +67,25 @@ void ShortfallDriver::OnList(const std::string& cluster, const TransferList& lis
 }
 
 void ShortfallDriver::Watch(const std::string& target) {
-  if (clock_.MonotonicNs() < next_watch_ns_[target]) {
+  if (clock_.MonotonicNs() < next_watch_ns_[target] || !watched_.insert(target).second) {
     return;
   }
-  next_watch_ns_[target] = INT64_MAX;
   RestParameters parameters;
   parameters.Add("awaitShortfalls", "true");
   calls_.Send(
       target, HttpMethod::kGet, "/admin/v1/transfers", std::move(parameters),
       [this, target](const std::string& body) {
-        next_watch_ns_[target] = 0;
+        watched_.erase(target);
         if (const auto list = ParseTransferList(body); list && list->has_shortfalls) {
+          std::int64_t& next_ns = next_watch_ns_[target];
+          next_ns = std::max(next_ns, clock_.MonotonicNs() - kWatchBurstNs) + kWatchIntervalNs;
           Begin(target);
         } else if (list && silences_.contains(target)) {
           Watch(target);
         }
       },
       [this, target](const std::string&) {
+        watched_.erase(target);
         next_watch_ns_[target] = clock_.MonotonicNs() + kWatchRetryNs;
       });
 }
@@ -148,7 +151,6 @@ void ShortfallDriver::OnSent(Round& round, const std::string& source,
   for (std::size_t i = 0; i < std::min(results.size(), round.missing.size()); ++i) {
     round.has_funds[round.missing[i].id] |= results[i].is_in_transit;
     if (results[i].units > 0) {
-      round.has_moved_funds = true;
       round.missing[i].units -= results[i].units;
       round.has_funds[round.missing[i].id] = true;
       std::uint64_t& last = round.in_transit[source];
@@ -189,9 +191,7 @@ void ShortfallDriver::ReportFinished() {
     const auto ignore = [](const std::string&) {};
     calls_.Send(round->target, HttpMethod::kPost, kShortfallsPath, std::move(parameters), ignore,
                 ignore);
-    if (round->has_moved_funds) {
-      Watch(round->target);
-    }
+    Watch(round->target);
     return true;
   });
 }

@@ -4,8 +4,8 @@
 // the leader when the transfers have arrived. TransferDriver polls the clusters and completes the
 // transfers. A lost round loses no funds: its orders time out.
 //
-// A request waits at each leader for the next shortfall. After a round that has moved nothing, only
-// the next poll sends another, so accounts without funds cause few rounds.
+// A request waits at each leader for the next shortfall. Each round adds lines to the audit logs, so
+// such requests start at most ten rounds a second in the long run. The polls find the rest.
 //
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
@@ -16,6 +16,7 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -52,7 +53,8 @@ class ShortfallDriver {
   OperatorCalls& calls_;
   const std::function<void(const std::string&)> on_sent_;
   std::map<std::string, std::uint64_t> silences_;  // intervals since each cluster's last response
-  std::map<std::string, std::int64_t> next_watch_ns_;  // by cluster; INT64_MAX: one is in flight
+  std::set<std::string> watched_;
+  std::map<std::string, std::int64_t> next_watch_ns_;  // by cluster
   std::list<std::shared_ptr<Round>> rounds_;
 };
 

@@ -209,7 +209,7 @@ class ApiRelay::Client final : public WebSocketSession {
       pending.missing.insert(cluster);
       pending.bytes += text.size();
       owner_.deps_.upstream.loop().Post(
-          [upstream = UpstreamFor(cluster), text = text] { upstream->Send(text); });
+          [upstream = UpstreamFor(cluster), sent = text] { upstream->Send(sent); });
     }
     pending_.push_back(std::move(pending));
   }
@@ -280,7 +280,8 @@ class ApiRelay::Client final : public WebSocketSession {
   void Fund(const std::string& id, const std::string& cluster, const std::string& order,
             int attempt) {
     const auto done = [=, this, alive = alive_, logon_changes = logon_changes_](Parts& responses) {
-      auto& [owner, response] = *responses.begin();
+      const std::string owner = responses.begin()->first;
+      std::string& response = responses.begin()->second;
       const auto fetch = [=, this](const std::string& source, const FundsFetch& funds,
                                    const auto& fetched) {
         if (*alive == nullptr || !MayRepeat(logon_changes)) {
@@ -291,7 +292,7 @@ class ApiRelay::Client final : public WebSocketSession {
               .done = [fetched](Parts& results) { fetched(ReadResponses(results)[0].body); }},
              {{source, AsFetch(order, own_id, funds)}});
       };
-      const auto resend = [=, this, owner = owner](int next) {
+      const auto resend = [=, this](int next) {
         if (*alive != nullptr) {
           MayRepeat(logon_changes) ? Fund(id, owner, order, next)
                                    : Respond(TimeoutResponse(id, owner, false));

@@ -16,7 +16,6 @@
 #include "net/client/connector.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
-#include "services/edge/order_funding.h"
 #include "testing/launch/local_port.h"
 #include "testing/support/fake_channel.h"
 #include "testing/support/two_web_nodes.h"
@@ -65,7 +64,9 @@ class ApiRelayTest : public ::testing::Test {
                                      port);
   }
 
-  void Open() { session_ = relay_.Open(FakeRequest("/ws-api/v3"), channel_); }
+  void Open(const char* target = "/ws-api/v3") {
+    session_ = relay_.Open(FakeRequest(target), channel_);
+  }
   std::string Request(std::string_view text) {
     session_->OnText(text, 1);
     while (channel_.sent.empty()) {
@@ -83,8 +84,7 @@ class ApiRelayTest : public ::testing::Test {
   IoThread loop_;
   IoThread upstream_;
   Connector connector_{upstream_};
-  OrderFunding funding_{loop_, clock_, [this] { return state_; }};
-  ApiRelay relay_{loop_, connector_, clock_, [this] { return state_; }, funding_};
+  ApiRelay relay_{loop_, connector_, clock_, [this] { return state_; }, true};
   FakeChannel channel_;
   std::unique_ptr<WebSocketSession> session_;
 };
@@ -108,7 +108,7 @@ TEST_F(ApiRelayTest, SubscriberIsClosedAfterAllItsRequestsGetResponses) {
 
 TEST_F(ApiRelayTest, SubscriptionSurvivesAClusterOutageThatNoCoordinatorReports) {
   b_.reset();
-  Open();
+  Open("/ws-api/v3?partial=true");
   EXPECT_EQ(Request(kSubscribe), R"({"id":1,"status":200,"result":[{"symbol":"A"}]})");
   EXPECT_THAT(Request(kPlaceOnB), HasSubstr("Cluster B is not responding: nothing was done"));
   // No request waits for B any more, and the client's socket is still open.
@@ -120,6 +120,16 @@ TEST_F(ApiRelayTest, SubscriptionSurvivesAClusterOutageThatNoCoordinatorReports)
     loop_.Turn(true);
   }
   EXPECT_EQ(channel_.closed_with, 1012);
+}
+
+TEST_F(ApiRelayTest, MergedResponseIsWholeOrAnError) {
+  b_.reset();
+  Open();
+  EXPECT_EQ(Request(kSubscribe), R"({"id":1,"status":200,"result":[{"symbol":"A"}]})");
+  EXPECT_THAT(Request(R"({"id":2,"method":"openOrders.status","params":{}})"),
+              HasSubstr(R"({"id":2,"status":503,"error":{"code":-1001,"msg":"Cluster B is not)"));
+  EXPECT_EQ(Request(R"({"id":3,"method":"openOrders.status","params":{"symbol":"BTCUSDT"}})"),
+            R"({"id":3,"status":200,"result":[{"symbol":"A"}]})");
 }
 
 TEST_F(ApiRelayTest, UnansweredRequestsPauseTheClient) {

@@ -80,7 +80,7 @@ class EdgeHandlerTest : public ::testing::Test {
                       clock_,
                       [this] { return state_; },
                       {.deadline = kPatience, .down_deadline = kPatience, .attempt = kPatience}};
-  EdgeHandler edge_{calls_, [this] { return state_; }};
+  EdgeHandler edge_{loop_, calls_, [this] { return state_; }, false};
 };
 
 TEST_F(EdgeHandlerTest, RequestGoesToTheOwnerOfItsSymbol) {

@@ -41,11 +41,12 @@ void AskNext(const std::shared_ptr<Search>& search) {
                                     [search, attempt] { search->request.resend(attempt + 1); })
                : search->request.resend(kLastFundingAttempt);
   }
-  const auto [source, asset] = search->questions.back();
+  const std::string source = search->questions.back().first;
+  const std::string asset = search->questions.back().second;
   search->questions.pop_back();
   // A cluster takes a second fetch of the same amount for a retry.
   const FundsFetch fetch{search->request.owner, asset, search->missing[asset] + attempt};
-  search->request.fetch(source, fetch, [search, asset = asset](const std::string& result) {
+  search->request.fetch(source, fetch, [search, asset](const std::string& result) {
     std::int64_t sent = 0;
     JsonReader(ParseJson(result)).Take("units", sent);
     search->missing[asset] -= sent;

@@ -3,11 +3,17 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <vector>
 
 #include "gateway/api/endpoint.h"
 
 namespace lockstep {
 namespace {
+
+std::string MergeAccounts(const std::vector<std::string>& responses) {
+  const BalanceSums none;
+  return MergeBalances(EndpointId::kAccount, responses, &none);
+}
 
 TEST(ResponseMerge, ConcatenatesArraysAndSkipsNonArrays) {
   EXPECT_EQ(MergeArrays({"[1,2]", "[]", "{}", " [3] "}), "[1,2,3]");
@@ -32,12 +38,18 @@ TEST(ResponseMerge, SumsBalancesPerAsset) {
   EXPECT_EQ(MergeAccounts({"[]"}), "{}");
 }
 
-TEST(ResponseMerge, SumsUserAssets) {
-  EXPECT_EQ(FindMerge(EndpointId::kUserAssets)(
-                {R"([{"asset":"USDT","free":"1.5","locked":"0.5","freeze":"0"}])", "[]",
-                 R"([{"asset":"BTC","free":"1"},{"asset":"USDT","free":"2","locked":"1"}])"}),
-            R"([{"asset":"BTC","free":"1"},)"
-            R"({"asset":"USDT","free":"3.50000000","locked":"1.50000000","freeze":"0"}])");
+TEST(ResponseMerge, SumsUserAssetsWithTheirCorrections) {
+  const BalanceSums corrections = {{"BTC", {.free = 1}}, {"ETH", {.locked = -100'000'000}}};
+  EXPECT_EQ(
+      MergeBalances(
+          EndpointId::kUserAssets,
+          {R"([{"asset":"USDT","free":"1.5","locked":"0.5"}])", "[]",
+           R"([{"asset":"ETH","free":"0","locked":"1"},{"asset":"USDT","free":"2","locked":"1"}])"},
+          &corrections),
+      R"([{"asset":"BTC","free":"0.00000001","locked":"0.00000000",)"
+      R"("freeze":"0","ipoable":"0","btcValuation":"0"},)"
+      R"({"asset":"USDT","free":"3.50000000","locked":"1.50000000",)"
+      R"("freeze":"0","ipoable":"0","btcValuation":"0"}])");
 }
 
 TEST(ResponseMerge, SumsTheLargestBalancesOfAnAssetWithFewDecimals) {
@@ -52,14 +64,6 @@ TEST(ResponseMerge, CombinesSymbolsOfAllClusters) {
   EXPECT_EQ(MergeExchangeInfo({R"({"timezone":"UTC","symbols":[{"symbol":"A"}]})",
                                R"({"timezone":"UTC","symbols":[{"symbol":"B"}]})"}),
             R"({"timezone":"UTC","symbols":[{"symbol":"A"},{"symbol":"B"}]})");
-}
-
-TEST(ResponseMerge, RejectionTakesPrecedence) {
-  const std::string done = R"({"id":1,"status":200,"result":[1]})";
-  const std::string rejected = R"({"id":1,"status":400,"error":{"code":-1022,"msg":"no"}})";
-  EXPECT_EQ(MergeResults({done, rejected}, &MergeArrays), rejected);
-  EXPECT_EQ(MergeResults({done, done}, &MergeArrays), R"({"id":1,"status":200,"result":[1,1]})");
-  EXPECT_EQ(MergeResults({done, done}, nullptr), done);
 }
 
 }  // namespace

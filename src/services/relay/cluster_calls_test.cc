@@ -120,6 +120,25 @@ TEST_F(ClusterCallsTest, NodeThatReportsUnknownMayHaveExecutedTheRequest) {
   EXPECT_GT(node.received().size(), 1U);
 }
 
+TEST_F(ClusterCallsTest, OnlyTheLogRefusesARequestThatMayHaveExecuted) {
+  const auto after_unknown = [&](unsigned status, const char* is_decided) {
+    int attempts = 0;
+    WebNode node([&](const HttpRequest&) {
+      return ++attempts == 1 ? HttpReply{.status = 503, .body = R"({"msg":"unknown","code":-1007})"}
+                             : HttpReply{.status = status,
+                                         .body = "second",
+                                         .headers = {{"X-Lockstep-Decided", is_decided}}};
+    });
+    state_ = TwoWebNodes(node.port(), 1);
+    return PlaceOrder("A").body;
+  };
+  EXPECT_EQ(after_unknown(400, "true"), "second");
+  EXPECT_EQ(after_unknown(200, ""), "second");
+  EXPECT_THAT(after_unknown(400, ""), HasSubstr("-1007"));
+  EXPECT_THAT(after_unknown(429, "false"), HasSubstr("-1007"));
+  EXPECT_THAT(after_unknown(200, "false"), HasSubstr("-1007"));  // a batch with such a refusal
+}
+
 TEST_F(ClusterCallsTest, FollowsRedirectsOnlyToNodesInTheMap) {
   WebNode leader([](const HttpRequest&) { return HttpReply{.body = "done"}; });
   WebNode stranger([](const HttpRequest&) { return HttpReply{.body = "stolen"}; });

@@ -196,9 +196,9 @@ Status DemoClusters::StartCoordinator() {
 }
 
 Status DemoClusters::StartEdge() {
-  LOCKSTEP_RETURN_IF_ERROR(
-      processes_.StartAndAwait("edge", {"edge", "--coordinator", coordinator(), "--listen", edge(),
-                                        "--map", directory_ + "/edge-map", "--auth", auth()}));
+  LOCKSTEP_RETURN_IF_ERROR(processes_.StartAndAwait(
+      "edge", {"edge", "--coordinator", coordinator(), "--listen", edge(), "--map",
+               directory_ + "/edge-map", "--auth", auth(), "--whole-responses"}));
   return processes_.Await("the edge to serve both spot symbols", [this] {
     const rapidjson::Document tickers = ParseJson(FetchBody(edge(), "/api/v3/ticker/price"));
     int served = 0;

@@ -161,6 +161,17 @@ TEST_F(ChangePlanTest, ANewClusterGetsItsMarketAndRestartsNoOtherNode) {
                           "lockstep admin symbol move ETHUSDT --to=D"));
 }
 
+TEST_F(ChangePlanTest, AnEdgeKeepsItsPartialResponsesUntilTheLayoutSaysOtherwise) {
+  const std::string silent = text_;
+  text_ = "whole_responses = false\n" + silent;
+  Apply(SIZE_MAX);
+  for (const bool is_asked_for : {false, true}) {
+    Layout wanted = Parse((is_asked_for ? "whole_responses = true\n" : "") + silent).value();
+    exchange_.SettleDefaults(applied_, wanted);
+    EXPECT_EQ(PlanChange({wanted, applied_, exchange_}, live_).value().empty(), !is_asked_for);
+  }
+}
+
 TEST_F(ChangePlanTest, TheCoordinatorsRelayBeforeAnyNodeSeparatesDuties) {
   const std::string silent = text_;
   exchange_.service_keys[kCoordinatorKeyName] = {
@@ -168,11 +179,11 @@ TEST_F(ChangePlanTest, TheCoordinatorsRelayBeforeAnyNodeSeparatesDuties) {
   text_ = "separate_duties = false\n" + silent;
   Apply(SIZE_MAX);
   Layout wanted = Parse(silent).value();
-  exchange_.SettleDuties(applied_, wanted);
+  exchange_.SettleDefaults(applied_, wanted);
   EXPECT_THAT(PlanChange({wanted, applied_, exchange_}, live_).value(), IsEmpty());
 
   wanted = Parse("separate_duties = true\n" + silent).value();
-  exchange_.SettleDuties(applied_, wanted);
+  exchange_.SettleDefaults(applied_, wanted);
   ASSERT_EQ(exchange_.FindServiceKey(kCoordinatorKeyName, 1), nullptr);
   exchange_.service_keys[kCoordinatorKeyName] = {.user = "c",
                                                  .account = "1",

@@ -32,13 +32,19 @@ BackupKeys ExchangeDirectory::NewestBackupKeys() const {
   return newest;
 }
 
-void ExchangeDirectory::SettleDuties(Layout& applied, Layout& wanted) {
+void ExchangeDirectory::SettleDefaults(Layout& applied, Layout& wanted) {
   const bool nodes_separate = std::ranges::any_of(bundles, [](const auto& host) {
     const auto settings = host.second.files.find(kBundledSettings);
     return settings != host.second.files.end() &&
            settings->second.contains("\nseparate_duties = true");
   });
+  const bool has_partial_edge = std::ranges::any_of(bundles, [](const auto& host) {
+    const auto unit = host.second.files.find("unit-edge.conf");
+    return unit != host.second.files.end() && !unit->second.contains("--whole-responses");
+  });
   for (Layout* const layout : {&applied, &wanted}) {
+    layout->whole_responses =
+        layout->whole_responses.value_or(layout->is_strict && !has_partial_edge);
     layout->separate_duties = layout->separate_duties.value_or(layout->is_strict && nodes_separate);
   }
   if (const auto key = service_keys.find(kCoordinatorKeyName);

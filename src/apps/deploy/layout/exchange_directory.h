@@ -54,9 +54,10 @@ struct ExchangeDirectory {
                                                  std::int64_t generation) const;
   // During a rotation, only some hosts have them.
   [[nodiscard]] BackupKeys NewestBackupKeys() const;
-  // A layout that does not mention separate duties gets what the nodes have. If `wanted` changes the
-  // Coordinators' roles, their key becomes outdated, so that it is replaced before any node restarts.
-  void SettleDuties(Layout& applied, Layout& wanted);
+  // A layout that does not mention separate duties or whole responses gets what the hosts have. If
+  // `wanted` changes the Coordinators' roles, their key becomes outdated, so that it is replaced before
+  // any node restarts.
+  void SettleDefaults(Layout& applied, Layout& wanted);
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);

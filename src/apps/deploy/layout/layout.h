@@ -118,6 +118,7 @@ struct Layout {
   bool is_strict = true;  // has the stricter defaults of a new installation
   // Nullopt: the file does not say. A new exchange then goes by is_strict, and an old one stays as it is.
   std::optional<bool> separate_duties;
+  std::optional<bool> whole_responses;  // likewise
   bool encrypts_backups = true;
   std::vector<std::string> internal_addresses;  // besides the loopback addresses
   std::vector<std::string> trusted_proxies;     // besides the edges and Coordinators

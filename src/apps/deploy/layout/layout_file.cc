@@ -73,6 +73,9 @@ void ReadExchange(const TableReader& top, Layout& layout) {
   if (top.Find("separate_duties") != nullptr) {
     layout.separate_duties = top.Flag("separate_duties", true);
   }
+  if (top.Find("whole_responses") != nullptr) {
+    layout.whole_responses = top.Flag("whole_responses", true);
+  }
   if (!layout.is_strict && layout.SeparatesDuties()) {
     top.Fail("separate_duties", "with strict = false, the nodes have no [operators] settings");
   }
@@ -275,12 +278,12 @@ Status ReadParts(const TableReader& top, Layout& layout) {
 
 Result<Layout> ParseLayout(const toml::table& document) {
   Status problem;
-  const TableReader top(
-      document,
-      {"address", "edges", "edge_certificate", "edge_key", "auth", "coordinators",
-       "internal_addresses", "trusted_proxies", "closed", "strict", "separate_duties",
-       "jumbo_frames", "encrypt_backups", "tunnel_network", "secrets", "clusters", "markets"},
-      problem);
+  const TableReader top(document,
+                        {"address", "edges", "edge_certificate", "edge_key", "auth", "coordinators",
+                         "internal_addresses", "trusted_proxies", "closed", "strict",
+                         "separate_duties", "whole_responses", "jumbo_frames", "encrypt_backups",
+                         "tunnel_network", "secrets", "clusters", "markets"},
+                        problem);
   Layout layout;
   top.Note(ReadParts(top, layout));
   LOCKSTEP_RETURN_IF_ERROR(problem);

@@ -101,7 +101,8 @@ ExecStart=/usr/bin/lockstep --ca /etc/lockstep/ca.pem edge --listen :{} --map /v
 )",
       kEdgePort, ServicesOf(layout, own, &PlannedHost::runs_coordinator, kCoordinatorPort),
       ServicesOf(layout, own, &PlannedHost::runs_auth, kAuthPort),
-      IfStrict(layout, " --share-market-streams"),
+      IfStrict(layout, " --share-market-streams") +
+          (layout.whole_responses.value_or(layout.is_strict) ? " --whole-responses" : ""),
       layout.trusted_proxies.empty()
           ? ""
           : fmt::format(" --trusted-proxies {}", fmt::join(layout.trusted_proxies, ",")));
