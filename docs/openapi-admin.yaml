@@ -885,6 +885,7 @@ paths:
       x-action: null
       parameters:
         - {name: cluster, in: query, description: 'Only transfers to and from this cluster', schema: {type: string}}
+        - {name: awaitShortfalls, in: query, description: 'For Coordinators: wait up to 0.5 s until an order lacks funds', schema: {type: boolean}}
         - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
