@@ -5,11 +5,18 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/ascii.h"
 #include "base/hex.h"
+#include "client/credentials.h"
+#include "net/http_request.h"
 #include "protocol/decimal.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -91,7 +98,17 @@ void AddSignedRoute(RestParameters& parameters, RestMethod method, std::string_v
 }
 
 bool MayNotKnowSignedRoute(unsigned status, std::string_view body) {
-  return status == 400 && body.contains("Not all sent parameters were read");
+  constexpr std::int64_t kUnreadParameters = -1104;
+  // The Auth service has one code for all bad requests, so only its message tells them apart.
+  constexpr std::int64_t kBadAuthRequest = -9101;
+  if (status != 400) {
+    return false;
+  }
+  const rapidjson::Document error = ParseJson(body);
+  const std::int64_t code = JsonReader(error).Number("code");
+  return code == kUnreadParameters ||
+         (code == kBadAuthRequest &&
+          FindJsonString(error, "msg").starts_with("Not all sent parameters were read"));
 }
 
 std::string SignatureOf(std::string_view text, std::string_view secret) {

@@ -2,14 +2,21 @@
 
 #include <array>
 #include <cstddef>
+#include <cstdint>
+#include <memory>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/clock.h"
+#include "base/status.h"
 #include "base/time_units.h"
+#include "client/credentials.h"
 #include "client/rest/rest_request.h"
 #include "net/client/blocking_socket.h"
 #include "net/client/websocket_client.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -141,7 +148,7 @@ Result<std::unique_ptr<StreamClient>> OpenUserDataStream(const std::string& addr
       SignatureOf(signed_text, credentials.api_secret) + R"("}})";
   LOCKSTEP_RETURN_IF_ERROR((*stream)->Send(request, timeout_ms));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto response, (*stream)->Receive(timeout_ms));
-  if (!response.contains(R"("status":200)")) {
+  if (const auto json = ParseJson(response); JsonReader(json).Number("status") != 200) {
     return Error(StatusCode::kInvalidArgument, "no user data stream: " + std::string(response));
   }
   return stream;

@@ -4,20 +4,28 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
+#include <expected>
 #include <memory>
+#include <string>
 #include <string_view>
 #include <thread>
+#include <utility>
+#include <vector>
 
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/os/plain_text.h"
+#include "base/status.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "protocol/contracts.h"
+#include "protocol/text/json_reader.h"
 #include "services/feeder/json_fields.h"
 #include "services/feeder/price_source.h"
 #include "services/feeder/venue_price.h"
@@ -117,7 +125,8 @@ class Feed {
         last_accepted_ = {amount, time_ns};
         return kPostsPrices;
       }
-      if (response && response->status / 100 == 4 && response->body.starts_with(R"({"code":)")) {
+      if (response && response->status / 100 == 4 &&
+          FindJsonMember(ParseJson(response->body), "code") != nullptr) {
         // Ignoring a rate limit would get this address banned.
         resume_ns_ = clock_.MonotonicNs() + response->retry_after_s * kNsPerSecond;
         return "the exchange rejects the price: " + response->body;
