@@ -434,6 +434,34 @@ paths:
         '403': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /auth/v1/import/lift-holds:
+    post:
+      operationId: liftImportHolds
+      summary: Among up to 250 users, end the holds of those who have used an import's code. Needs ADMIN, without RELAY, CUSTODY and FEED
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - {name: name, in: query, required: true, description: The import's name, schema: {type: string}}
+        - {name: after, in: query, description: The previous response's last name, schema: {$ref: '#/components/schemas/Name'}}
+      responses:
+        '200':
+          description: The holds of this page that have ended, and those that stay
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [lifted, refused, last]
+                properties:
+                  lifted: {type: integer}
+                  refused: {type: integer, description: The sender has issued the codes of these users}
+                  last: {type: string, description: Empty after the last page}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /auth/v1/keys:
     get:
       operationId: showKeys
@@ -638,7 +666,7 @@ components:
         roles: {type: array, items: {type: string, enum: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY, EVENTS, RELAY]}}
         hasAuthenticator: {type: boolean}
         recoveryCodesLeft: {type: integer}
-        heldUntil: {type: integer, description: 'The end of the hold after an operator''s reset, in milliseconds. Absent if there was none, or it was lifted'}
+        heldUntil: {type: integer, description: 'The end of the hold, in milliseconds; in the year 9999 after an import. Absent if there was none, or it was lifted'}
         accounts:
           type: array
           minItems: 1

@@ -69,6 +69,7 @@ def new_user(run: CaseRunner) -> None:
     moved = f"moved{next(NEW_IDS)}"
     run.call("POST /auth/v1/import", "operator", name="old", users=f"{moved}:{'0' * 32}", codeDays=1)
     run.call("GET /auth/v1/import", "operator", after=moved)
+    run.call("POST /auth/v1/import/lift-holds", "operator", name="old", after=moved)
     reset = run.call("POST /auth/v1/customer/reset", "support", name=moved, what="PASSWORD")
     call("POST /auth/v1/password", name=moved, oneTimeCode=reset["oneTimeCode"], newPassword=PASSWORD)
     run.call("POST /auth/v1/customer/lift-hold", "operator", name=moved)

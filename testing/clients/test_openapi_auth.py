@@ -136,6 +136,7 @@ def walk_two_operators(call, api_key):
     call("liftHold", 409, name="erin")
     call("grantToKey", 409, name="sam", key=api_key, permissions="FEED")
     call.token = call("logIn", name="oscar", password=PASSWORD, permissions=["ADMIN"])["accessToken"]
+    assert call("liftImportHolds", name="old", after="erim")["lifted"] == 0, "erin has not used her last code"
     for customer in ({"name": "erin"}, {"accountId": erin["accounts"][0]["accountId"]}):
         call("liftHold", **customer)
     for customer in ({"name": "sam"}, {"accountId": sam["accounts"][0]["accountId"]}):

@@ -54,6 +54,7 @@ inline constexpr AdminRoute kLiftHold{HttpMethod::kPost, "/auth/v1/customer/lift
 inline constexpr AdminRoute kGrantToKey{HttpMethod::kPost, "/auth/v1/customer/grant"};
 inline constexpr AdminRoute kImportedUsers{HttpMethod::kGet, "/auth/v1/import"};
 inline constexpr AdminRoute kImportUsers{HttpMethod::kPost, "/auth/v1/import"};
+inline constexpr AdminRoute kLiftImportHolds{HttpMethod::kPost, "/auth/v1/import/lift-holds"};
 
 // The trading API's.
 inline constexpr AdminRoute kFundPayment{HttpMethod::kPost, "/fapi/v1/fundPayment"};

@@ -1,4 +1,6 @@
 // lockstep admin: one customer, with all accounts and on all clusters.
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdint>
@@ -184,6 +186,50 @@ CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const c
   return command;
 }
 
+int LiftAllImportHolds(const AdminArguments& arguments, const std::string& import_name,
+                       const std::string& auth) {
+  AdminClient client = arguments.Connect(auth);
+  std::int64_t lifted = 0;
+  std::int64_t refused = 0;
+  std::string last;
+  do {
+    RestParameters parameters;
+    parameters.Add("name", import_name);
+    const auto page = RequireOk(client.Send(
+        routes::kLiftImportHolds, last.empty() ? parameters : parameters.Add("after", last)));
+    if (!page) {
+      return FailCommand("admin", LacksAuthService(page.error())
+                                      ? "give the Auth service's address in --auth"
+                                      : page.error().message());
+    }
+    JsonReader reader(page->json);
+    lifted += reader.Number("lifted");
+    refused += reader.Number("refused");
+    last = reader.Text("last");
+  } while (!last.empty());
+  if (arguments.json) {
+    fmt::print("{{\"lifted\":{},\"refused\":{}}}\n", lifted, refused);
+  } else {
+    fmt::print("LIFT_IMPORT_HOLDS import={} lifted={}\n", import_name, lifted);
+  }
+  return refused == 0 ? 0
+                      : FailCommand("admin", fmt::format("another operator must lift {} holds, "
+                                                         "because you have issued their codes",
+                                                         refused));
+}
+
+void AddLiftImportHoldsCommand(const AdminBuilder& build, CLI::App& group) {
+  CLI::App& command = *group.add_subcommand(
+      "lift-import-holds", "End the holds of an import's users who have used their codes");
+  const auto name = std::make_shared<std::string>();
+  const auto auth = std::make_shared<std::string>();
+  command.add_option("import", *name, "The import's --name")->required();
+  command.add_option("--auth", *auth, "The Auth service's addresses; default: as --http");
+  build.Calls(command, [given = build.arguments(), name, auth] {
+    return LiftAllImportHolds(*given, *name, *auth);
+  });
+}
+
 }  // namespace
 
 void AddCustomerSubcommands(const AdminBuilder& build) {
@@ -211,6 +257,7 @@ void AddCustomerSubcommands(const AdminBuilder& build) {
               "what", "AUTHENTICATOR");
   AddAuthServiceCommand(build, group, "lift-hold", "End the hold after another operator's reset",
                         routes::kLiftHold);
+  AddLiftImportHoldsCommand(build, group);
   CLI::App& grant = AddAuthServiceCommand(
       build, group, "grant", "Give a user's key the permissions of a program; takes two operators",
       routes::kGrantToKey);

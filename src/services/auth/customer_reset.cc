@@ -98,13 +98,28 @@ AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
     NoteResetRequest(*user, reset.request_id);
     EndSessions(transaction, *user, [](const UserSession&) { return true; });
     AnnounceNewCredentials(transaction, *user, UserService::kDefaultHoldMs);
+    const std::int64_t hold_end_ms = transaction.NowMs() + UserService::kDefaultHoldMs;
     user->reset_hold_until_ms =
-        reset.begins_hold ? transaction.NowMs() + UserService::kDefaultHoldMs : 0;
+        reset.begins_hold ? std::max(user->reset_hold_until_ms, hold_end_ms) : 0;
     outcome.held_until_ms = user->held_until_ms;
     WriteUserRecord(transaction, *user);
     LogDone(transaction, caller, action, user->name);
     return outcome;
   });
+}
+
+bool EndHold(Vault::Transaction& transaction, User& user, const std::string& operator_name) {
+  if (operator_name == user.password_resetter || operator_name == user.totp_resetter) {
+    return false;
+  }
+  // A longer suspension has another cause.
+  if (user.held_until_ms <= user.reset_hold_until_ms) {
+    user.held_until_ms = 0;
+  }
+  user.reset_hold_until_ms = 0;
+  AnnounceStanding(transaction, user);
+  WriteUserRecord(transaction, user);
+  return true;
 }
 
 AuthResult<User> LiftResetHold(Vault& vault, const Caller& caller, const CustomerReset& reset) {
@@ -119,23 +134,15 @@ AuthResult<User> LiftResetHold(Vault& vault, const Caller& caller, const Custome
     const auto refuse = [&](AuthErrorKind kind, std::string_view text) {
       return LogRefused(transaction, caller, "LIFT_HOLD", user->name, MakeAuthError(kind, text));
     };
-    if (reset.operator_name == user->password_resetter ||
-        reset.operator_name == user->totp_resetter) {
-      return refuse(AuthErrorKind::kNeedsOtherOperator,
-                    "lift this hold, because you have reset the user's login");
-    }
     if (std::ranges::count(user->reset_requests, reset.request_id) != 0) {
       return refuse(AuthErrorKind::kConflict,
                     "This request has lifted an earlier hold. The user was reset again since.");
     }
     NoteResetRequest(*user, reset.request_id);
-    // A longer suspension has another cause.
-    if (user->held_until_ms <= user->reset_hold_until_ms) {
-      user->held_until_ms = 0;
+    if (!EndHold(transaction, *user, reset.operator_name)) {
+      return refuse(AuthErrorKind::kNeedsOtherOperator,
+                    "lift this hold, because you have reset or imported the user's login");
     }
-    user->reset_hold_until_ms = 0;
-    AnnounceStanding(transaction, *user);
-    WriteUserRecord(transaction, *user);
     LogDone(transaction, caller, "LIFT_HOLD", user->name);
     return *user;
   });

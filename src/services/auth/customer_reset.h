@@ -7,7 +7,8 @@
 //
 // With separate duties a reset also begins a hold, because the operator may now be able to log in.
 // For a day the user's logins move no value, and get no key that could. Keys from before the reset
-// stay as they are: no login reveals their secrets.
+// stay as they are: no login reveals their secrets. The hold of an import's code does not end with
+// time, because the funds may arrive later, and a customer who has never logged in notices nothing.
 // Threads: any.
 #pragma once
 
@@ -21,6 +22,9 @@
 #include "services/auth/vault.h"
 
 namespace lockstep {
+
+// The end of a hold that only a second operator ends: the last second of the year 9999.
+inline constexpr std::int64_t kHeldUntilLiftedMs = 253'402'300'799'000;
 
 struct CustomerReset {
   enum class Credential : std::uint8_t { kPassword, kAuthenticator };
@@ -48,6 +52,11 @@ struct ResetOutcome {
 // user's credentials; kConflict: the request has lifted an earlier hold.
 [[nodiscard]] AuthResult<User> LiftResetHold(Vault& vault, const Caller& caller,
                                              const CustomerReset& reset);
+
+// Ends the hold as LiftResetHold does, and saves the user. Returns false, and changes nothing, if
+// this operator has reset one of the user's credentials.
+[[nodiscard]] bool EndHold(Vault::Transaction& transaction, User& user,
+                           const std::string& operator_name);
 
 [[nodiscard]] inline bool IsHeldAfterReset(const User& user, std::int64_t now_ms) {
   return now_ms < user.reset_hold_until_ms;

@@ -167,8 +167,8 @@ AuthResult<bool> KeyService::MayObtain(const Caller& caller, const User& user,
   }
   if (IsHeldAfterReset(user, NowMs()) && key.permissions != kPermissionRead) {
     return Refuse(AuthErrorKind::kNotAllowed,
-                  "An operator has reset this login, so new keys can only READ until " +
-                      std::to_string(user.reset_hold_until_ms) + ".");
+                  "An operator has reset or imported this login, so new keys can only READ until "
+                  "the hold ends.");
   }
   // A token lasts minutes, and a key may last for ever. So even a token that has WITHDRAW or a role
   // cannot put it into a key by itself.

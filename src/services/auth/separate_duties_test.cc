@@ -62,10 +62,17 @@ class SeparateDutiesTest : public ServiceTest {
                        "name=" + key.user + "&key=" + key.api_key + "&permissions=" + permissions));
   }
   int Lift(const std::string& by) { return CodeIn(Post(by, "customer/lift-hold", "name=alice")); }
-  // Returns the one-time code.
-  std::string ResetAlice(const std::string& by) {
+  // These return the one-time code.
+  std::string Import(const std::string& name, const std::string& more = "") {
+    std::string code = NewPasswordCode();
+    const std::string user = name + ":" + HashOfPasswordCode(name, code);
+    EXPECT_EQ(CodeIn(Post("olga", "import", "name=old&codeDays=30&users=" + user + more)), 0);
+    return code;
+  }
+  std::string ResetAlice(const std::string& by) { return Reset(by, "alice"); }
+  std::string Reset(const std::string& by, const std::string& name) {
     constexpr std::string_view kMember = R"("oneTimeCode":")";
-    const std::string response = Post(by, "customer/reset", "name=alice&what=PASSWORD");
+    const std::string response = Post(by, "customer/reset", "what=PASSWORD&name=" + name);
     const std::size_t at = response.find(kMember) + kMember.size();
     return response.substr(at, response.find('"', at) - at);
   }
@@ -227,23 +234,57 @@ TEST_F(SeparateDutiesTest, TheBytesOfALiftDoNotLiftALaterHold) {
   EXPECT_EQ(Code(LiftResetHold(service_->vault(), caller_, lift)), -9111);
 }
 
-TEST_F(SeparateDutiesTest, ANewCodeForAnImportedUserIsAReset) {
-  const auto import = [&](const std::string& name, const std::string& code, const char* more) {
-    return CodeIn(
-        Post("olga", "import",
-             "name=old&codeDays=30&users=" + name + ":" + HashOfPasswordCode(name, code) + more));
-  };
-  const std::string first = NewPasswordCode();
-  const std::string second = NewPasswordCode();
-  ASSERT_EQ(import("ann", first, ""), 0);
-  ASSERT_EQ(import("ben", first, ""), 0);
-  ASSERT_EQ(import("ben", second, "&newCodes=true"), 0);
+TEST_F(SeparateDutiesTest, ACodeThatIsKeptUntilAfterALiftBeginsAHold) {
+  const std::string code = ResetAlice("olga");
+  EXPECT_EQ(Lift("oscar"), 0);
+  Redeem(code);
+  EXPECT_EQ(PermissionsIn(LogIn()), kWhileHeld);
+  EXPECT_EQ(Lift("olga"), kNeedsSecond);
+}
+
+TEST_F(SeparateDutiesTest, TheHoldOfAnImportOutlastsTimeAndResets) {
+  const std::string first = Import("ann");
+  Import("ben");
+  const std::string second = Import("ben", "&newCodes=true");
+  Import("alice");
+  Import("cid");
   clock_.AdvanceNs(2 * kNsPerDay);
   Redeem(first, "ann");
   Redeem(second, "ben");
-  EXPECT_EQ(PermissionsIn(LogIn("ann")), kDefaultPermissions);
+  Redeem(Reset("olga", "cid"), "cid");
+  clock_.AdvanceNs(400 * kNsPerDay);
+  EXPECT_EQ(PermissionsIn(LogIn()), kDefaultPermissions) << "an import touches no other user";
+  for (const std::string name : {"ann", "ben", "cid"}) {
+    EXPECT_EQ(PermissionsIn(LogIn(name)), kWhileHeld);
+    EXPECT_EQ(Code(NewKey(name, kPermissionTrade)), kForbidden);
+    EXPECT_EQ(CodeIn(Post("olga", "customer/lift-hold", "name=" + name)), kNeedsSecond);
+    EXPECT_EQ(CodeIn(Post("oscar", "customer/lift-hold", "name=" + name)), 0);
+    EXPECT_EQ(PermissionsIn(LogIn(name)), kDefaultPermissions);
+  }
+}
+
+TEST_F(SeparateDutiesTest, ASecondOperatorLiftsTheHoldsOfAnImportsUsedCodes) {
+  const auto lift = [&](const std::string& by, const std::string& import = "old") {
+    return Post(by, "import/lift-holds", "name=" + import);
+  };
+  for (int number = 0; number < 40; ++number) {  // more than one commit
+    const std::string name = "ann" + std::to_string(number);
+    Redeem(Import(name), name);
+    clock_.AdvanceNs(60 * kNsPerSecond);
+  }
+  const std::string kept = Import("ben");
+  EXPECT_EQ(lift("olga"), R"({"lifted":0,"refused":40,"last":"oscar"})");
+  EXPECT_EQ(lift("oscar", "other"), R"({"lifted":0,"refused":0,"last":"oscar"})");
+  EXPECT_EQ(PermissionsIn(LogIn("ann9")), kWhileHeld);
+  EXPECT_EQ(lift("oscar"), R"({"lifted":40,"refused":0,"last":"oscar"})");
+  EXPECT_EQ(PermissionsIn(LogIn("ann9")), kDefaultPermissions);
+  EXPECT_EQ(users().Find("ann9")->held_until_ms, 0);
+
+  Redeem(Reset("olga", "ann9"), "ann9");
+  EXPECT_EQ(lift("oscar"), R"({"lifted":0,"refused":0,"last":"oscar"})") << "a later reset";
+  Redeem(kept, "ben");
+  clock_.AdvanceNs(2 * kNsPerDay);
   EXPECT_EQ(PermissionsIn(LogIn("ben")), kWhileHeld);
-  EXPECT_EQ(CodeIn(Post("olga", "customer/lift-hold", "name=ben")), kNeedsSecond);
 }
 
 TEST_F(SeparateDutiesTest, WithoutTheSettingAResetHoldsOnlyWithdrawals) {
@@ -253,6 +294,9 @@ TEST_F(SeparateDutiesTest, WithoutTheSettingAResetHoldsOnlyWithdrawals) {
   EXPECT_EQ(PermissionsIn(LogIn()), kDefaultPermissions);
   EXPECT_EQ(Lift("oscar"), 0);
   EXPECT_GT(users().Find("alice")->held_until_ms, clock_.WallNs() / kNsPerMs);
+  Redeem(Import("ann"), "ann");
+  EXPECT_EQ(PermissionsIn(LogIn("ann")), kDefaultPermissions);
+  EXPECT_EQ(users().Find("ann")->held_until_ms, 0);
 }
 
 }  // namespace

@@ -9,10 +9,19 @@
 #include <string>
 #include <vector>
 
+#include "auth/crypto/master_key.h"
+#include "auth/feed/gateway_report.h"
 #include "auth/feed/key_feed.h"
+#include "auth/key_store.h"
+#include "base/logging.h"
+#include "base/strong_id.h"
+#include "base/time_units.h"
+#include "protocol/permissions.h"
 #include "services/auth/customer_reset.h"
 #include "services/auth/feed_service.h"
 #include "services/auth/service_fixture_for_test.h"
+#include "services/auth/user_records.h"
+#include "services/auth/user_service.h"
 
 namespace lockstep {
 namespace {
@@ -177,6 +186,37 @@ TEST_F(StoreRepairTest, AReplacedPasswordStaysInvalidEvenIfAThiefChangesItFirst)
   ASSERT_TRUE(users().ResetPassword(caller_, "alice", "set by an operator", false));
   Connect();
   EXPECT_TRUE(users().LogIn(caller_, "alice", "set by an operator", ""));
+}
+
+TEST_F(StoreRepairTest, ARestoreGivesAnOperatorNoLoginWithoutItsHold) {
+  constexpr char kOperatorsPassword[] = "chosen by the operator";
+  settings_.separates_duties = true;
+  Open();
+  const auto reset = [this](const std::string& name) {
+    const CustomerReset by_olga{.user = name, .operator_name = "olga", .begins_hold = true};
+    return ResetCustomer(service_->vault(), caller_, by_olga).value().code;
+  };
+  const auto redeem = [&](const std::string& name, const std::string& code) {
+    return Code(users().RedeemPasswordCode(caller_, name, code, kOperatorsPassword));
+  };
+  NewUser("bob");
+  NewUser("dora");
+  ASSERT_EQ(redeem("alice", reset("alice")), 0);
+  const std::string kept = reset("bob");
+  BackUp();
+  ASSERT_EQ(redeem("dora", reset("dora")), 0);
+  LoseStore();
+
+  Connect();
+  EXPECT_EQ(Code(users().LogIn(caller_, "dora", kOperatorsPassword, "")), -9103);
+  ASSERT_EQ(redeem("bob", kept), 0);
+  for (const std::string name : {"alice", "bob"}) {
+    const Tokens held = users().LogIn(caller_, name, kOperatorsPassword, "").value();
+    EXPECT_EQ(service_->tokens().Verify(held.access_token).value().value().permissions,
+              HeldPermissionsOf(kDefaultPermissions));
+    EXPECT_FALSE(
+        LiftResetHold(service_->vault(), caller_, {.user = name, .operator_name = "olga"}));
+  }
 }
 
 TEST_F(StoreRepairTest, AOneTimeCodeThatWasUsedOrReplacedStaysInvalid) {

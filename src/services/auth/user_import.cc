@@ -14,6 +14,7 @@
 #include "services/auth/action.h"
 #include "services/auth/auth_error.h"
 #include "services/auth/credentials/password_code.h"
+#include "services/auth/customer_reset.h"
 #include "services/auth/user_changes.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
@@ -26,6 +27,7 @@ namespace {
 // A user takes three records. The others are the next id, the audit log and their like.
 constexpr std::size_t kImportedPerCommit = (RecordStore::kMaxWrites - 8) / 3;
 constexpr std::size_t kListedUsersPerPage = 1'000;
+constexpr std::size_t kLiftedUsersPerPage = 250;
 // In the log: three records with their overhead, and a share of an audit line.
 constexpr std::uint64_t kImportedUserBytes = 1'200;
 
@@ -46,6 +48,22 @@ ListedUser ToListedUser(Vault::Transaction& transaction, const User& user) {
   return listed;
 }
 
+void IssueImportCode(Vault::Transaction& transaction, const UserImport& import,
+                     const std::string& hash, User& user) {
+  user.password_code = {.hash = hash,
+                        .expires_ms = transaction.NowMs() + import.code_life_ms,
+                        .timeline = transaction.Timeline()};
+  if (!import.resetter.empty()) {
+    user.password_resetter = import.resetter;
+    user.reset_hold_until_ms = kHeldUntilLiftedMs;
+  }
+}
+
+bool AwaitsLift(const User& user, const std::string& import_name) {
+  return user.import_name == import_name && user.reset_hold_until_ms == kHeldUntilLiftedMs &&
+         !user.password.empty();
+}
+
 // With `is_optimistic`, none of the users is read: a read costs a request to the store.
 AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transaction,
                                                       const Caller& caller,
@@ -59,9 +77,6 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
     if (is_optimistic) {
       transaction.AssumeAbsent(UserRecordName(one.name));
     }
-    const PasswordCode code{.hash = one.code_hash,
-                            .expires_ms = transaction.NowMs() + import.code_life_ms,
-                            .timeline = transaction.Timeline()};
     auto user = ReadUserRecord(transaction, one.name);
     if (!user) {
       transaction.MarkAsAddition();
@@ -69,8 +84,8 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
                   .created_ms = transaction.NowMs(),
                   .accounts = {OpenAccount(transaction, "main")},
                   .import_name = import.name,
-                  .is_new = true,
-                  .password_code = code};
+                  .is_new = true};
+      IssueImportCode(transaction, import, one.code_hash, *user);
       const std::uint64_t account = user->accounts[0].id;
       if (account > kLastRegisteredAccount) {
         return Refuse(AuthErrorKind::kConflict, "The account ids are used up.");
@@ -83,12 +98,8 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
       }
       created += (created.empty() ? "" : ",") + one.name + ":" + std::to_string(account);
     } else if (import.renews_codes && user->import_name == import.name && AwaitsCode(*user) &&
-               user->password_code.hash != code.hash) {
-      user->password_code = code;
-      if (!import.resetter.empty()) {
-        user->password_resetter = import.resetter;
-        user->reset_hold_until_ms = code.expires_ms;
-      }
+               user->password_code.hash != one.code_hash) {
+      IssueImportCode(transaction, import, one.code_hash, *user);
       AnnounceNewCredentials(transaction, *user);
       WriteUserRecord(transaction, *user);
       renewed += (renewed.empty() ? "" : ",") + one.name;
@@ -122,6 +133,56 @@ AuthResult<std::vector<ListedUser>> ImportUsers(Vault& vault, const Caller& call
     all.insert(all.end(), listed->begin(), listed->end());
   }
   return all;
+}
+
+AuthResult<LiftedHolds> LiftImportHolds(Vault& vault, const Caller& caller,
+                                        const std::string& import_name,
+                                        const std::string& operator_name,
+                                        const std::string& after_name) {
+  const auto records = vault.List(
+      kUserRecords, after_name.empty() ? "" : UserRecordName(after_name), kLiftedUsersPerPage);
+  if (!records) {
+    return Refuse(AuthErrorKind::kStoreFailed);
+  }
+  LiftedHolds page;
+  std::vector<std::string> held;
+  for (const Vault::OpenedRecord& record : *records) {
+    const User user = UserFromJson(record.text);
+    page.last = user.name;
+    if (AwaitsLift(user, import_name)) {
+      held.push_back(user.name);
+    }
+  }
+  for (std::span<const std::string> rest = held; !rest.empty();) {
+    const auto part = rest.first(std::min(rest.size(), kImportedPerCommit));
+    rest = rest.subspan(part.size());
+    const auto counted = vault.Transact([&](Vault::Transaction& transaction) {
+      LiftedHolds sum = page;
+      std::string names;
+      for (const std::string& name : part) {
+        auto user = ReadUserRecord(transaction, name);
+        if (!user || !AwaitsLift(*user, import_name)) {
+          continue;
+        }
+        if (EndHold(transaction, *user, operator_name)) {
+          ++sum.lifted;
+          names += (names.empty() ? "" : ",") + name;
+        } else {
+          ++sum.refused;
+        }
+      }
+      if (!names.empty()) {
+        LogDone(transaction, caller, "LIFT_IMPORT_HOLDS", "",
+                {{"import", import_name}, {"users", names}});
+      }
+      return AuthResult<LiftedHolds>(sum);
+    });
+    if (!counted) {
+      return counted;
+    }
+    page = *counted;
+  }
+  return page;
 }
 
 AuthResult<UserPage> ListUsers(Vault& vault, const std::string& after_name) {

@@ -26,7 +26,7 @@ struct UserImport {
   std::string name;
   std::int64_t code_life_ms = 0;
   bool renews_codes = false;  // of the import's users that await one
-  // If not empty, a new code counts as a reset by this operator, with a hold (customer_reset.h).
+  // If not empty, each code begins a hold that only another operator ends (customer_reset.h).
   std::string resetter = {};
 };
 
@@ -44,6 +44,18 @@ struct ListedUser {
 [[nodiscard]] AuthResult<std::vector<ListedUser>> ImportUsers(Vault& vault, const Caller& caller,
                                                               const UserImport& import,
                                                               std::span<const UserToImport> users);
+
+struct LiftedHolds {
+  std::uint64_t lifted = 0;
+  std::uint64_t refused = 0;  // this operator has issued their codes
+  std::string last = {};      // the name after which to continue; empty: the end
+};
+// Ends the import's holds in one page of users. An unused code keeps its hold, because the operator
+// who has issued it could still use it. Takes several commits.
+[[nodiscard]] AuthResult<LiftedHolds> LiftImportHolds(Vault& vault, const Caller& caller,
+                                                      const std::string& import_name,
+                                                      const std::string& operator_name,
+                                                      const std::string& after_name);
 
 struct UserPage {
   std::vector<ListedUser> users = {};      // sorted by name; empty: the end

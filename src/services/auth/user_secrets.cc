@@ -21,6 +21,7 @@
 #include "services/auth/credentials/fingerprint.h"
 #include "services/auth/credentials/password_code.h"
 #include "services/auth/credentials/totp.h"
+#include "services/auth/customer_reset.h"
 #include "services/auth/user_changes.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_service.h"
@@ -170,10 +171,12 @@ AuthResult<std::string> UserService::RedeemPasswordCode(const Caller& caller, st
                         MakeAuthError(AuthErrorKind::kNotAllowed,
                                       "An operator's password is set on the Auth host."));
     }
-    // Otherwise the operator who has seen the code could use it when the hold is over.
-    const bool is_held = user.reset_hold_until_ms != 0;
+    // Otherwise the operator who has seen the code could use it when the hold is over, or lifted.
+    const bool is_held = separates_duties();
+    const std::int64_t hold_end_ms =
+        user.is_new ? kHeldUntilLiftedMs : transaction.NowMs() + kDefaultHoldMs;
     AnnounceNewCredentials(transaction, user, user.is_new && !is_held ? 0 : kDefaultHoldMs);
-    user.reset_hold_until_ms = is_held ? transaction.NowMs() + kDefaultHoldMs : 0;
+    user.reset_hold_until_ms = is_held ? std::max(user.reset_hold_until_ms, hold_end_ms) : 0;
     SetPassword(user, hash);
     user.has_used_code = true;
     WriteUserRecord(transaction, user);

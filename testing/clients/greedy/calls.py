@@ -133,7 +133,7 @@ class Walk:
             raise AssertionError("a guessed one-time code has set a password")
         listed = {f"{method.upper()} {path}" for method, path, _ in operations(OPENAPI_AUTH)}
         for_operators = {"GET /auth/v1/customer", "POST /auth/v1/customer/reset", "POST /auth/v1/customer/lift-hold", "POST /auth/v1/customer/grant",
-                         "GET /auth/v1/import", "POST /auth/v1/import"}
+                         "GET /auth/v1/import", "POST /auth/v1/import", "POST /auth/v1/import/lift-holds"}
         assert_all_used("Auth endpoints", listed - for_operators, used)
 
     def _prepare(self, method: str, path: str, **fields: Any) -> Any:

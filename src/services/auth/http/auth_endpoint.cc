@@ -61,6 +61,7 @@ constexpr std::array kEndpoints = {
     AuthEndpoint{kPost, "/auth/v1/customer/grant", false, &auth_api::GrantToKey},
     AuthEndpoint{kGet, "/auth/v1/import", false, &auth_api::ShowUsersForImport},
     AuthEndpoint{kPost, "/auth/v1/import", false, &auth_api::ImportCustomers},
+    AuthEndpoint{kPost, "/auth/v1/import/lift-holds", false, &auth_api::LiftHoldsOfImport},
     AuthEndpoint{kGet, "/.well-known/jwks.json", false, &ShowTokenKeys},
 };
 

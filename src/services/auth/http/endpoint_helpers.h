@@ -100,6 +100,7 @@ Response LiftCustomerHold(AuthService& service, const AuthRequest& request);
 Response GrantToKey(AuthService& service, const AuthRequest& request);
 Response ShowUsersForImport(AuthService& service, const AuthRequest& request);
 Response ImportCustomers(AuthService& service, const AuthRequest& request);
+Response LiftHoldsOfImport(AuthService& service, const AuthRequest& request);
 Response ShowKeys(AuthService& service, const AuthRequest& request);
 Response CreateKey(AuthService& service, const AuthRequest& request);
 Response ChangeKey(AuthService& service, const AuthRequest& request);

@@ -182,6 +182,17 @@ AuthResult<std::vector<UserToImport>> ReadUsersToImport(std::string_view list) {
   return users;
 }
 
+// Call it after all other parameters are read.
+AuthResult<std::string> ReadNameBeforePage(ParameterReader& reader) {
+  std::string after(reader.Optional("after").value_or(""));
+  reader.CheckAllRead();
+  if (reader.failed() || (!after.empty() && UserName(after) != after)) {
+    return Refuse(AuthErrorKind::kBadRequest,
+                  reader.failed() ? reader.error()->message : "'after' must be a name.");
+  }
+  return after;
+}
+
 void WriteListedUsers(JsonWriter& json, const std::vector<ListedUser>& users) {
   json.ObjectsField("users", users, [&](const ListedUser& user) {
     json.Field("name", user.name);
@@ -312,23 +323,21 @@ Response GrantToKey(AuthService& service, const AuthRequest& request) {
 
 Response ShowUsersForImport(AuthService& service, const AuthRequest& request) {
   constexpr OperatorRoute kRoute{"GET /auth/v1/import", 0, "This needs ADMIN."};
-  return AsOperator(
-      service, request, kRoute, [&](const OperatorCall&, ParameterReader& reader) -> Response {
-        const std::string after(reader.Optional("after").value_or(""));
-        reader.CheckAllRead();
-        if (reader.failed() || (!after.empty() && UserName(after) != after)) {
-          return Refuse(AuthErrorKind::kBadRequest,
-                        reader.failed() ? reader.error()->message : "'after' must be a name.");
-        }
-        return Written(ListUsers(service.vault(), after), [](const UserPage& page) {
-          return JsonObject([&](JsonWriter& json) {
-            WriteListedUsers(json, page.users);
-            if (page.room) {
-              json.Field("room", *page.room);
-            }
-          });
-        });
-      });
+  return AsOperator(service, request, kRoute,
+                    [&](const OperatorCall&, ParameterReader& reader) -> Response {
+                      const auto after = ReadNameBeforePage(reader);
+                      if (!after) {
+                        return after;
+                      }
+                      return Written(ListUsers(service.vault(), *after), [](const UserPage& page) {
+                        return JsonObject([&](JsonWriter& json) {
+                          WriteListedUsers(json, page.users);
+                          if (page.room) {
+                            json.Field("room", *page.room);
+                          }
+                        });
+                      });
+                    });
 }
 
 Response ImportCustomers(AuthService& service, const AuthRequest& request) {
@@ -354,7 +363,7 @@ Response ImportCustomers(AuthService& service, const AuthRequest& request) {
       return std::unexpected(users.error());
     }
     import.code_life_ms = days * kMsOfDay;
-    if (import.renews_codes && service.users().separates_duties()) {
+    if (service.users().separates_duties()) {
       const auto operator_name = OperatorNameOf(service, call);
       if (!operator_name) {
         return operator_name;
@@ -363,6 +372,29 @@ Response ImportCustomers(AuthService& service, const AuthRequest& request) {
     }
     return Written(ImportUsers(service.vault(), call.caller, import, *users), [](const auto& all) {
       return JsonObject([&](JsonWriter& json) { WriteListedUsers(json, all); });
+    });
+  };
+  return AsOperator(service, request, kRoute, serve);
+}
+
+Response LiftHoldsOfImport(AuthService& service, const AuthRequest& request) {
+  constexpr OperatorRoute kRoute{"POST /auth/v1/import/lift-holds", 0,
+                                 "This needs ADMIN, without RELAY, CUSTODY and FEED.",
+                                 "LIFT_IMPORT_HOLDS", true};
+  const auto serve = [&](const OperatorCall& call, ParameterReader& reader) -> Response {
+    const std::string name(reader.Mandatory("name"));
+    const auto after = ReadNameBeforePage(reader);
+    const auto operator_name = after ? OperatorNameOf(service, call) : after;
+    if (!operator_name) {
+      return operator_name;
+    }
+    const auto page = LiftImportHolds(service.vault(), call.caller, name, *operator_name, *after);
+    return Written(page, [](const LiftedHolds& holds) {
+      return JsonObject([&](JsonWriter& json) {
+        json.Field("lifted", holds.lifted);
+        json.Field("refused", holds.refused);
+        json.Field("last", holds.last);
+      });
     });
   };
   return AsOperator(service, request, kRoute, serve);
