@@ -22,6 +22,7 @@
 #include "admin/payment_ages.h"
 #include "admin/point_gate.h"
 #include "admin/term_routes.h"
+#include "admin/timeline_keeper.h"
 #include "base/counter.h"
 #include "base/strong_id.h"
 #include "client/routing/partition_map.h"
@@ -38,6 +39,7 @@
 #include "gateway/ledger/offsite_replies.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -102,6 +104,7 @@ class AdminGateway::Impl final : public HttpHandler {
         second_operator_(deps.second_operator),
         trading_(deps.trading),
         partition_(deps.partition),
+        timeline_(deps.timeline),
         points_(deps.timeline, deps.trading),
         authorization_(deps.keys, deps.clock),
         in_flight_(deps.shared.in_flight),
@@ -284,8 +287,11 @@ class AdminGateway::Impl final : public HttpHandler {
                               reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {
-      second_operator_.Apply(action, {endpoint, call.identity, keys_, reference_, partition_},
-                             reader);
+      const TimelineState timeline = timeline_ != nullptr ? timeline_->state() : TimelineState();
+      second_operator_.Apply(
+          action,
+          {endpoint, call.identity, keys_, reference_, partition_, timeline, call.received_ns},
+          reader);
     }
     if (reader.failed()) {
       Reject(call, attempt, *reader.error());
@@ -342,6 +348,7 @@ class AdminGateway::Impl final : public HttpHandler {
   const SecondOperatorRule second_operator_;
   IoThread& trading_;
   const PartitionView* const partition_;
+  const TimelineKeeper* const timeline_;
   PointGate points_;
   GatewayCounters counters_;
   Authorization authorization_;

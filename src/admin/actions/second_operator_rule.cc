@@ -18,17 +18,20 @@
 #include "admin/actions/admin_action.h"
 #include "admin/actions/admin_error.h"
 #include "admin/actions/admin_requests.h"
+#include "admin/api/admin_endpoint.h"
 #include "auth/key_store.h"
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/strong_id.h"
+#include "base/time_units.h"
 #include "client/routing/partition_map.h"
 #include "client/routing/partition_view.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/commands.h"
@@ -90,6 +93,12 @@ bool KeepsTotals(const PartitionView* partition) {
          (map.custody_cluster.empty() ? map.clusters.front().name : map.custody_cluster);
 }
 
+// The lost entries may have used up the day's threshold, and the funds may have left since.
+bool MayLackTotals(const SecondOperatorRule::Request& request) {
+  return request.timeline.id != 0 &&
+         request.timeline.began_ns / kNsPerDay >= request.received_ns / kNsPerDay;
+}
+
 // Rounds down to the asset's scale.
 std::int64_t ThresholdUnits(std::string_view text, int scale) {
   if (const std::size_t point = text.find('.'); point != std::string_view::npos) {
@@ -121,14 +130,15 @@ ActionHash HashOfBytes(std::span<const std::byte> bytes) {
 
 // Puts the action's only command under the rule. Its hash covers everything but the CommandHeader.
 void StampAction(AdminAction& action, AccountId person, std::int64_t threshold,
-                 ParameterReader& reader) {
+                 std::uint64_t timeline, ParameterReader& reader) {
   AdminCommand& command = action.steps.front().command;
   const ActionHash hash = HashOfBytes(
       command.bytes().subspan(kMessageHeaderBytes + sbe::CommandHeader::encodedLength()));
-  const OperatorStamp stamp{.main_account = person.value(),
-                            .threshold = threshold,
-                            .action = hash[0] ^ ReadMessageHeader(command.bytes()).template_id,
-                            .action_high = hash[1]};
+  const OperatorStamp stamp{
+      .main_account = person.value(),
+      .threshold = threshold,
+      .action = hash[0] ^ ReadMessageHeader(command.bytes()).template_id ^ timeline,
+      .action_high = hash[1]};
   const std::size_t bytes = reader.rules() < kRulesOfApprovedActions
                                 ? offsetof(OperatorStamp, action_high)
                                 : sizeof(stamp);
@@ -150,8 +160,9 @@ void RequireApproval(AdminAction& action, const SecondOperatorRule::Request& req
     return reader.Fail(MakeAdminError(AdminErrorKind::kUnderOlderRules));
   }
   const ActionHash hash = HashOfRequest(request.endpoint.action, reader.parameters());
-  const OperatorStamp stamp{
-      .main_account = person.value(), .action = hash[0], .action_high = hash[1]};
+  const OperatorStamp stamp{.main_account = person.value(),
+                            .action = hash[0] ^ request.timeline.id,
+                            .action_high = hash[1]};
   // The log replays a known id's result. A reused nonce must not replay another action's approval.
   const RequestId& id = request.sender.request_id;
   AdminCommand approval = AdminCommand::Of<sbe::ApproveAction>(
@@ -197,9 +208,11 @@ void SecondOperatorRule::Apply(AdminAction& action, const Request& request,
   }
   const AccountId person = request.keys.MainAccountOf(request.sender.account);
   const bool is_on = separates_duties || !thresholds.empty();
+  // The lost entries may have used up a waiting request, so a request counts only in its timeline.
+  const std::uint64_t timeline = separates_duties ? request.timeline.id : 0;
   // An import moves many assets at once. Its approval lasts, so that one operator can repeat it.
   if (endpoint.id == AdminEndpointId::kApproveImport) {
-    return is_on ? StampAction(action, person, 0, reader) : void();
+    return is_on ? StampAction(action, person, 0, timeline, reader) : void();
   }
   if (separates_duties && endpoint.moves_value == MovesValue::kUncounted) {
     return OnlyStops(endpoint.id, reader, reference)
@@ -233,10 +246,11 @@ void SecondOperatorRule::Apply(AdminAction& action, const Request& request,
   for (const std::string& former : reference.FormerNames(id) | std::views::reverse) {
     listed = listed != thresholds.end() ? listed : thresholds.find(former);
   }
-  const bool has_threshold = !pays_sender && listed != thresholds.end() &&
-                             (!separates_duties || KeepsTotals(request.partition));
+  const bool has_threshold =
+      !pays_sender && listed != thresholds.end() &&
+      (!separates_duties || (KeepsTotals(request.partition) && !MayLackTotals(request)));
   StampAction(action, person, has_threshold ? ThresholdUnits(listed->second, asset->scale) : 0,
-              reader);
+              timeline, reader);
 }
 
 bool OnlyStops(AdminEndpointId endpoint, ParameterReader& reader, const ReferenceData& reference) {

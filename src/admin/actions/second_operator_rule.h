@@ -17,6 +17,7 @@
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
 #include "protocol/reference_data.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -34,6 +35,8 @@ struct SecondOperatorRule {
     const KeyStore& keys;
     const ReferenceData& reference;
     const PartitionView* partition;  // null: there are no other clusters
+    TimelineState timeline;
+    std::int64_t received_ns;
   };
   // Changes nothing if the rule does not cover the action. Records an error in `reader` if the
   // active rules cannot enforce it.
