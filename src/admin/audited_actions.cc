@@ -1,10 +1,13 @@
 #include "admin/audited_actions.h"
 
+#include <algorithm>
+#include <cstddef>
 #include <utility>
 
 #include "admin/actions/admin_error.h"
 #include "admin/actions/second_operator_rule.h"
 #include "admin/operator_request.h"
+#include "base/limits.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -56,12 +59,20 @@ void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
   on_admitted(received, reject);
 }
 
-bool AuditedActions::HasSecondOperator(OperatorRequest& request, std::int64_t received_ns) {
-  const Identity& sender = *request.identity();
+bool AuditedActions::HasSecondOperator(const Identity& sender, const Execution& execution) {
   return !separates_duties_ || !separates_duties_() ||
          (sender.permissions & kPermissionRelay) != 0 ||
-         approvals_.Second(HashOfRequest(request.attempt().action, request.parameters()),
-                           keys_.MainAccountOf(sender.account), sender.request_id, received_ns);
+         approvals_.Second(execution.action, keys_.MainAccountOf(sender.account), sender.request_id,
+                           execution.received_ns);
+}
+
+const AuditedActions::Execution* AuditedActions::FindOriginal(const Execution& copy) const {
+  const auto original = std::ranges::find_if(executions_, [&](const Execution& one) {
+    return one.account == copy.account && one.request == copy.request &&
+           one.action == copy.action &&
+           copy.received_ns - one.received_ns < limits::kRequestMemoryNs;
+  });
+  return original == executions_.end() ? nullptr : &*original;
 }
 
 void AuditedActions::Show(std::string_view name, const HttpRequest& request,
@@ -82,13 +93,23 @@ void AuditedActions::Run(std::string_view name, MovesValue moves_value, const Ht
     if (reader.failed()) {
       return reject(*reader.error());
     }
-    if (moves_value != MovesValue::kNever && !HasSecondOperator(received, request.received_ns())) {
+    const Identity& sender = *received.identity();
+    const Execution execution{.account = sender.account,
+                              .request = sender.request_id,
+                              .action = HashOfRequest(name, received.parameters()),
+                              .received_ns = request.received_ns()};
+    if (const Execution* const original = FindOriginal(execution)) {
+      HttpReply reply;
+      reply.body = original->response;
+      return responder->Send(std::move(reply));
+    }
+    if (moves_value != MovesValue::kNever && !HasSecondOperator(sender, execution)) {
       return reject(NeedsSecondOperator());
     }
-    audit_.Announce(received.attempt(), [this, name, task = std::move(task),
+    audit_.Announce(received.attempt(), [this, name, task = std::move(task), execution,
                                          responder](const Result<std::uint64_t>& number) {
       if (number) {
-        Execute(name, task, *number, responder);
+        Execute(name, task, *number, execution, responder);
       } else {
         Reject(*responder,
                MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message()));
@@ -98,8 +119,10 @@ void AuditedActions::Run(std::string_view name, MovesValue moves_value, const Ht
 }
 
 void AuditedActions::Execute(std::string_view name, const Task& task, std::uint64_t intent,
+                             const Execution& execution,
                              const std::shared_ptr<HttpResponder>& responder) {
-  task([this, name, intent, responder](const Result<std::string>& done) {
+  constexpr std::size_t kKeptExecutions = 256;
+  task([this, name, intent, execution, responder](const Result<std::string>& done) {
     if (!done) {
       const ApiError error = ErrorOf(done.error());
       audit_.Conclude(
@@ -116,6 +139,11 @@ void AuditedActions::Execute(std::string_view name, const Task& task, std::uint6
       response.Raw(*done);
     }
     response.EndObject();
+    executions_.push_front(execution);
+    executions_.front().response = reply.body;
+    if (executions_.size() > kKeptExecutions) {
+      executions_.pop_back();
+    }
     responder->Send(std::move(reply));
   });
 }

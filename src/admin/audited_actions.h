@@ -1,16 +1,21 @@
 // Admin actions that are not engine commands. Requests are signed as in the Binance API, need
 // kPermissionAdmin, and are written to the audit log before they execute.
 //
+// A copy of a request that has succeeded gets the same response, and has no effect. Only this
+// process remembers the request, so a copy that reaches another one must be harmless too.
+//
 // Lifetime: must outlive the actions it has announced, so stop the audit log before destroying it.
 // Threads: the given loop; actions may complete on it later.
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
 
+#include "admin/actions/second_operator_rule.h"
 #include "admin/admin_audit.h"
 #include "admin/api/admin_endpoint.h"
 #include "admin/pending_approvals.h"
@@ -18,6 +23,7 @@
 #include "auth/key_store.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/strong_id.h"
 #include "gateway/api/authorization.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
@@ -60,15 +66,24 @@ class AuditedActions {
   [[nodiscard]] static ApiError ErrorOf(const Status& status);
 
  private:
+  struct Execution {
+    AccountId account;
+    RequestId request;
+    ActionHash action{};  // a nonce may be reused for another action
+    std::int64_t received_ns = 0;
+    std::string response = {};
+  };
   using RejectFn = std::function<void(const ApiError&)>;
   using OnAdmitted = std::function<void(OperatorRequest&, const RejectFn&)>;
   // Calls `on_admitted` if the sender is authorized, and otherwise rejects the request.
   void Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
              std::uint32_t roles, const OnAdmitted& on_admitted);
-  [[nodiscard]] bool HasSecondOperator(OperatorRequest& request, std::int64_t received_ns);
+  [[nodiscard]] bool HasSecondOperator(const Identity& sender, const Execution& execution);
+  // Returns null unless `copy` repeats a recent request that has succeeded.
+  [[nodiscard]] const Execution* FindOriginal(const Execution& copy) const;
   // Called once the intent is in the audit log.
   void Execute(std::string_view name, const Task& task, std::uint64_t intent,
-               const std::shared_ptr<HttpResponder>& responder);
+               const Execution& execution, const std::shared_ptr<HttpResponder>& responder);
 
   const KeyStore& keys_;
   const std::uint64_t endpoint_;
@@ -77,6 +92,7 @@ class AuditedActions {
   AdminAudit audit_;
   const std::function<bool()> separates_duties_;
   PendingApprovals approvals_;
+  std::deque<Execution> executions_;  // the newest first
 };
 
 }  // namespace lockstep

@@ -3,19 +3,28 @@
 import contextlib
 import http.client
 import http.server
+import itertools
 import json
+import re
+import shutil
 import subprocess
 import threading
+import time
 from decimal import Decimal
 
 import pytest
-from cluster import MEMBERS, TIMEOUT_S, Cluster
-from customer_venue import admin, send
+import requests
+from cluster import MEMBERS, TIMEOUT_S, Cluster, await_rules
+from customer_venue import admin, open_venue, send
 from exchange import LOCKSTEP, wait_until
 from futures import open_contract
 from import_files import Customers, opening_rows, read_codes
+from local_processes import free_ports
 from rest import Rest
 from test_import import Venue
+from test_openapi_auth import PASSWORD
+from test_timelines import Site
+from test_upgrade import unpack
 
 SET_UP_CUSTODY = "custody terms USDT ETH --address-delay-seconds 0 --approval-above 1000"
 
@@ -126,6 +135,84 @@ def test_two_operators_import_and_reconcile(venue, tmp_path, name):
     assert venue.turns("reconcile", "--apply", *more) == (1 if more else 2)
     assert not signed(venue.address, venue.olga, "GET", "/admin/v1/timeline")["held"]
 
+    user = customers.names[-1]
+    venue.auth("password", name=user, oneTimeCode=read_codes(tmp_path / "codes.csv")[user]["code"], newPassword=PASSWORD)
+    assert "another operator must lift 1 holds" in venue.admin("customer", "lift-import-holds", name, key=venue.olga, code=1)
+    assert "lifted=1\n" in venue.admin("customer", "lift-import-holds", name, key=venue.peter)
+
+
+class StaffedSite(Site):
+    manage, hire = Venue.manage, Venue.hire
+
+
+def test_a_restore_gives_one_operator_no_second_threshold_and_no_used_approval(tmp_path):
+    with StaffedSite(tmp_path, '[timelines]\ndetect_copies = true\n[operators]\nseparate_duties = true\nsecond_operator_above = "USDT=1000"\n') as site:
+        site.options += ("--auth",)
+        site.restart()
+        olga, peter = site.hire("olga", "ADMIN"), site.hire("peter", "ADMIN")
+        account = signed(site.address, site.keys["maker"], "GET", "/api/v3/account")["uid"]
+
+        def credit(key, amount):
+            return send(site.address, key, "POST", "/admin/v1/deposit", accountId=account, asset="USDT", amount=amount, source=amount, number=1).json().get("code")
+
+        def set_fee(key):
+            return send(site.address, key, "PUT", "/admin/v1/account/fees", accountId=account, makerFee=0, takerFee=0).json().get("code")
+
+        assert [credit(peter, 5000), set_fee(peter)] == [-9022, -9022]
+        site.back_up()
+        wait_until(lambda: send(site.address, olga, "GET", "/admin/v1/operator").ok)
+        assert [credit(olga, 5000), set_fee(olga), credit(olga, 1000)] == [None, None, None]
+        day = time.time() // 86_400
+        site.roll_back()
+        wait_until(lambda: send(site.address, olga, "GET", "/admin/v1/operator").ok)
+        assert [credit(olga, 5000), set_fee(olga)] == [-9022, -9022]
+        assert credit(olga, 1000) == -9022 or time.time() // 86_400 != day
+        assert [credit(peter, 5000), set_fee(peter)] == [None, None]
+
+
+# Each list runs at once, and its leader dies.
+ELECTIONS = (
+    ["asset create SOL --scale 8", "asset rename OLD NEW", "symbol create CCCUSDT --base BTC --quote USDT --tick-size 0.01 --step-size 0.001",
+     "symbol fees BTCUSDT --maker-fee 0.0005", "symbol delist AAAUSDT", "contract set BBBUSDT.P --feeds 901,902,903 --fund 2001 --mark 5 --tiers 0:50:0.01",
+     "account create 72", "account disable 70", "account fees 71 --maker-fee 0 --taker-fee 0", "fees tier 1 --volume 9 --asset USDT --maker-fee 0 --taker-fee 0",
+     "deposit {account} USDT 100 --source 7 --number 1", "withdraw {account} USDT 4000 --source 8 --number 1", "transfer {account} USDT 50000 --to B",
+     "transfers repair C --refused 1", "transfers repair D --receive 1:{account}:USDT:0.5", "custody deposit USDT ETH 0.25 --id TX --account {account}",
+     "custody terms BTC BTC --withdrawal-fee 0.001", "custody add-address ETH 0xb", "withdrawal confirm {paid} --claimant 7 --tx 0xfeed",
+     "withdrawal release {unpaid} --claimant 7", "withdrawal approve {held}", "funds pay BTCUSDT.P 30", "ledger", "custody approve DUST",
+     "account futures-fees 71 --maker-fee 0 --taker-fee 0", "account group 71 3"],
+    ["halt --all", "customer freeze 71", "customer cancel-orders 72", "customer close-positions 72", "account enable 70", "symbol relist AAAUSDT",
+     "symbol filters BTCUSDT --min-notional 7", "custody retire-address ETH 0xb", "custody disallow {account} ETH 0xa", "reconcile --apply"],
+    ["resume --all", "contract delist BTCUSDT.P", "custody reverse USDT ETH 0.25 --id TX --account {account}", "withdrawal reject {held}", "customer unfreeze 71",
+     "account standard-fees 71", "account standard-futures-fees 71", "funds collect INSURANCE 4 --symbol BTCUSDT.P --account {account}"],
+    ["symbol status CCCUSDT POST_ONLY", "cancel-only --symbol BTCUSDT", "auction --symbol ETHUSDT", "custody allow {account} ETH 0xc"])
+# These run one after the other, and each loses its first response.
+OF_SERVICES = ["symbol displace ETHUSDT", "symbol place ETHUSDT --id 2 --cluster B", "cluster set C {nowhere}", "cluster remove C --abandon", "cluster custody A",
+               "symbol move BTCUSDT --to B", "cluster drain B --to A", "customer lift-hold alice", "customer lift-import-holds old",
+               "customer grant alice --key {key} --permissions FEED"]
+READS = ["asset list", "symbol list", "actions", "account show", "fees list", "customer show", "custody list", "custody deposits", "withdrawal list", "funds list",
+         "trial-balance", "audit show", "audit verify"]
+ELSEWHERE = {
+    "key revoke": "test_a_nodes_own_actions_survive_a_503_and_a_lost_response",
+    "import": "test_import_failover.py kills its leaders",
+    "key end-hold": "sends the step PROCEED, as the last request of `reconcile --apply` does",
+    "symbol stay": "needs a migration that is stuck. A copy cannot abort twice",
+    "customer reset-password": "a copy is refused, and the code is lost with the response, because the store keeps only its hash",
+    "customer reset-authenticator": "a copy is refused as already executed",
+}
+
+
+def subcommands(*path):
+    text = subprocess.run([LOCKSTEP, "admin", *path, "--help"], capture_output=True, text=True, check=True).stdout
+    names = re.findall(r"^  ([a-z-]+) ", text.partition("Subcommands:")[2], re.M)
+    return [leaf for name in names for leaf in subcommands(*path, name)] if names else [" ".join(path)]
+
+
+def test_no_subcommand_is_left_out_of_the_elections():
+    listed = [*itertools.chain(*ELECTIONS), *OF_SERVICES, *READS, *ELSEWHERE]
+    names = subcommands()
+    assert [name for name in names if not any(f"{command} ".startswith(f"{name} ") for command in listed)] == []
+    assert {*READS, *ELSEWHERE} <= set(names)
+
 
 class LosingProxy(http.server.ThreadingHTTPServer):
     """Stands for the leader. It forwards each request, but withholds the response to an action until `dies` is set, and then hangs up."""
@@ -187,7 +274,8 @@ def test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_onc
         open_contract(address, cluster.data / "keys", 60_000)
         for command in (SET_UP_CUSTODY, f"custody allow {account} ETH 0xa", "asset create OLD --scale 2", "account create 70", "account create 71",
                         "symbol create AAAUSDT --base BTC --quote USDT --price-scale 2 --quantity-scale 3", f"transfer {account} USDT 1 --to C",
-                        "symbol create BBBUSDT.P --base OLD --quote USDT --price-scale 2 --quantity-scale 2"):
+                        "symbol create BBBUSDT.P --base OLD --quote USDT --price-scale 2 --quantity-scale 2", "custody terms USDT TRX --min-deposit 5",
+                        f"custody deposit USDT TRX 2 --id DUST --account {account}"):
             admin(address, operator, command)
         signed(address, maker, "POST", "/sapi/v1/futures/transfer", asset="USDT", amount=100, type=1)
         paid, unpaid, held = (withdraw(address, maker, amount) for amount in (3, 20, 5000))
@@ -195,30 +283,155 @@ def test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_onc
             signed(address, operator, "POST", "/admin/v1/custody/withdrawal/claim", id=number, claimant=7)
         before = free_usdt(address, maker)
 
-        address = kill_the_leader_during(cluster, [
-            "asset create SOL --scale 8", "asset rename OLD NEW", "symbol create CCCUSDT --base BTC --quote USDT --tick-size 0.01 --step-size 0.001",
-            "symbol fees BTCUSDT --maker-fee 0.0005", "symbol delist AAAUSDT", "contract set BBBUSDT.P --feeds 901,902,903 --fund 2001 --mark 5 --tiers 0:50:0.01",
-            "account create 72", "account disable 70", "account fees 71 --maker-fee 0 --taker-fee 0", "fees tier 1 --volume 9 --asset USDT --maker-fee 0 --taker-fee 0",
-            f"deposit {account} USDT 100 --source 7 --number 1", f"withdraw {account} USDT 4000 --source 8 --number 1", f"transfer {account} USDT 50000 --to B",
-            "transfers repair C --refused 1", f"transfers repair D --receive 1:{account}:USDT:0.5", f"custody deposit USDT ETH 0.25 --id TX --account {account}",
-            "custody terms BTC BTC --withdrawal-fee 0.001", "custody add-address ETH 0xb", f"withdrawal confirm {paid} --claimant 7 --tx 0xfeed",
-            f"withdrawal release {unpaid} --claimant 7", f"withdrawal approve {held}", "funds pay BTCUSDT.P 30", "ledger"], environment)
-        assert free_usdt(address, maker) == before + 100 - 4000 - 50_000 + 1 + Decimal("0.75") + 20
+        numbers = {"account": account, "paid": paid, "unpaid": unpaid, "held": held}
+        rounds = ([command.format(**numbers) for command in commands] for commands in ELECTIONS)
+        address = kill_the_leader_during(cluster, next(rounds), environment)
+        assert free_usdt(address, maker) == before + 100 - 4000 - 50_000 + 1 + Decimal("0.75") + 20 + 2
         assert fund_balance(address, operator) == 30
         assert admin(address, operator, "asset list").stdout.count("SOL") == 1
 
-        address = kill_the_leader_during(cluster, [
-            "halt --all", "customer freeze 71", "customer cancel-orders 72", "customer close-positions 72", "account enable 70", "symbol relist AAAUSDT",
-            "symbol filters BTCUSDT --min-notional 7", "custody retire-address ETH 0xb", f"custody disallow {account} ETH 0xa", "reconcile --apply"], environment)
+        address = kill_the_leader_during(cluster, next(rounds), environment)
         assert "TRADING" not in admin(address, operator, "symbol list").stdout
         assert not signed(address, operator, "GET", "/admin/v1/timeline")["held"]
 
         before = free_usdt(address, maker)
-        address = kill_the_leader_during(cluster, [
-            "resume --all", "contract delist BTCUSDT.P", f"custody reverse USDT ETH 0.25 --id TX --account {account}", f"withdrawal reject {held}"], environment)
-        assert free_usdt(address, maker) == before + 5000 - Decimal("0.25")
+        address = kill_the_leader_during(cluster, next(rounds), environment)
+        assert free_usdt(address, maker) == before + 5000 - Decimal("0.25") + 4
+        kill_the_leader_during(cluster, next(rounds), environment)
     except BaseException:
         print(cluster.tail())
         raise
     finally:
         cluster.stop()
+
+
+class FaultyProxy(http.server.ThreadingHTTPServer):
+    """Forwards to `port`. Each action takes the next of `faults`: 503 refuses it, and a function runs in place of the response.
+    A status names the members at the ports of `others`."""
+
+    def __init__(self, port, others=()):
+        super().__init__(("127.0.0.1", 0), FaultyRequest)
+        self.port, self.others, self.faults, self.actions = port, others, [], 0
+        self.address = f"127.0.0.1:{self.server_port}"
+        threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+
+class FaultyRequest(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        proxy, is_action = self.server, self.command != "GET"
+        proxy.actions += is_action
+        fault = proxy.faults.pop(0) if is_action and proxy.faults else None
+        status, body = 503, b'{"code":-1001,"msg":"Not now."}'
+        if fault != 503:
+            with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", proxy.port, timeout=TIMEOUT_S)) as node:
+                node.request(self.command, self.path, headers=dict(self.headers))
+                response = node.getresponse()
+                status, body = response.status, response.read()
+        if callable(fault):
+            fault()
+            return
+        for other in proxy.others:
+            body = body.replace(b':%d"' % other.port, b':%d"' % other.server_port)
+        self.wfile.write(b"HTTP/1.0 %d -\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body))
+
+    do_POST = do_PUT = do_DELETE = do_GET  # noqa: N815
+
+
+def lose():
+    pass
+
+
+@contextlib.contextmanager
+def behind_proxies(cluster):
+    """Yields a proxy for each member, and a function that runs `lockstep cluster` through them. Stops the cluster."""
+    proxies = []
+
+    def run(*command):
+        subprocess.run([LOCKSTEP, "cluster", "--node", proxies[0].address, "--keys", cluster.data / "keys/dev-keys.json", *command], check=True, timeout=TIMEOUT_S)
+
+    with contextlib.ExitStack() as stack:
+        stack.callback(cluster.stop)
+        stack.callback(lambda: print(cluster.tail()))
+        proxies += [stack.enter_context(FaultyProxy(port, proxies)) for port in cluster.http]
+        yield proxies, run
+
+
+def status_of(cluster, member):
+    with contextlib.suppress(requests.RequestException):
+        return requests.get(f"http://127.0.0.1:{cluster.http[member]}/cluster/v1/status", timeout=5).json()
+    return {}
+
+
+def test_a_nodes_own_actions_survive_a_503_and_a_lost_response():
+    cluster = Cluster()
+    with behind_proxies(cluster) as (proxies, run):
+        def disturb(*faults):
+            for proxy in proxies:
+                proxy.faults, proxy.actions = list(faults), 0
+
+        wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+        leader = cluster.await_leader()
+        term = status_of(cluster, leader)["term"]
+        disturb(503, lose)
+        run("step-down")
+        assert status_of(cluster, cluster.await_leader())["term"] > term
+        assert [member for member in MEMBERS if proxies[member].actions] == [leader], "the new leader got a copy"
+
+        wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+        disturb(503, lose)
+        wait_until(lambda: run("snapshot") or all(status_of(cluster, member)["olderSnapshotPosition"] > 0 for member in MEMBERS), TIMEOUT_S)
+        disturb(503, lose)
+        run("purge")
+        assert [proxy.actions for proxy in proxies] == [3, 3, 3]
+
+        disturb(503, lose)
+        maker = cluster.keys["maker"]
+        assert admin(",".join(proxy.address for proxy in proxies), cluster.keys["admin"], f"key revoke {maker['apiKey']}").stdout.count(": revoked") == 3
+        assert send(f"127.0.0.1:{cluster.http[cluster.await_leader()]}", maker, "GET", "/api/v3/account").status_code == 401
+
+        for member in MEMBERS:
+            cluster.kill(member)
+        shutil.rmtree(cluster.data / "node0")
+        for member in (0, 1):
+            cluster.start(member)
+        wait_until(lambda: "member 2 must respond" in status_of(cluster, 0).get("waitsFor", "") and "logTerm" in status_of(cluster, 1), TIMEOUT_S)
+        disturb(503, lose)
+        proxies[1].faults = [503, cluster.await_leader]  # the copy arrives when the recovery is over
+        run("recover", "--accept-loss")
+        assert signed(f"127.0.0.1:{cluster.http[cluster.await_leader()]}", cluster.keys["admin"], "GET", "/admin/v1/timeline")["cause"] == "RECOVERY"
+
+
+def test_an_activation_of_rules_survives_the_death_of_its_leader(tmp_path):
+    cluster = Cluster(unpack("75be805", tmp_path))
+    with behind_proxies(cluster) as (proxies, run):
+        await_rules([f"http://127.0.0.1:{port}" for port in cluster.http])
+        for member in MEMBERS:
+            wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+            cluster.shut_down(member)
+            cluster.programs[member] = LOCKSTEP
+            cluster.start(member)
+        wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+        leader = cluster.await_leader()
+        before = status_of(cluster, leader)
+        assert before["rules"] < before["newestRules"]
+        proxies[leader].faults = [503, lambda: (cluster.kill(leader), cluster.start(leader))]
+        run("upgrade", "--activate")
+        assert not proxies[leader].faults
+        assert status_of(cluster, cluster.await_leader())["rules"] == before["newestRules"]
+
+
+def test_the_commands_of_a_coordinator_and_the_auth_service_survive_a_lost_response(tmp_path):
+    with open_venue(tmp_path) as venue, FaultyProxy(int(venue.coordinator.partition(":")[2])) as coordinator, FaultyProxy(int(venue.auth.partition(":")[2])) as auth:
+        venue.manage("user create alice")
+        port = free_ports(2)
+        values = {"nowhere": f"127.0.0.1:{port}/127.0.0.1:{port + 1}", "key": venue.new_key("alice --permissions READ")["apiKey"]}
+        admin(venue.coordinator, venue.hire("peter", "ADMIN"), f"{OF_SERVICES[-1]} --auth {venue.auth}".format(**values), code=1)
+        for command in OF_SERVICES:
+            proxy, more = (auth, f" --auth {auth.address}") if command.startswith("customer") else (coordinator, "")
+            proxy.faults = [lose]
+            assert "trying again after" in admin(coordinator.address, venue.staff["ADMIN"], command.format(**values) + more).stderr
+        assert {row["cluster"] for row in requests.get(f"http://{venue.coordinator}/coordinator/v1/map", timeout=20).json()["symbols"]} == {"A"}

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
+#include <future>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -64,10 +65,17 @@ void AddAdminKeyCommands(const AdminBuilder& build) {
       *nodes = SplitAddresses(arguments->http);
     }
     int worst = nodes->empty() ? FailCommand("admin", "--http is empty", kExitBadInput) : 0;
+    // All at once, so that the key does not work on the others while one node is waited for.
+    std::vector<std::future<Result<AdminResponse>>> responses;
     for (const std::string& node : *nodes) {
-      const int code = PrintAdminResponse(
-          *arguments,
-          arguments->Connect(node).SendToNode(routes::kRevokeKey, arguments->ToRequest()));
+      responses.push_back(
+          std::async(std::launch::async, [client = arguments->Connect(node), arguments]() mutable {
+            return client.Send(routes::kRevokeKey, arguments->ToRequest());
+          }));
+    }
+    auto response = responses.begin();
+    for (const std::string& node : *nodes) {
+      const int code = PrintAdminResponse(*arguments, (response++)->get());
       if (!arguments->json) {
         std::printf("%s: %s\n", node.c_str(), code == 0 ? "revoked" : "NOT REVOKED");
       }

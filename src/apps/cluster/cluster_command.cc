@@ -25,7 +25,9 @@
 #include "apps/common/subcommands.h"
 #include "apps/deploy/setup_commands.h"
 #include "apps/store/store_command.h"
+#include "base/digest_trail.h"
 #include "base/exit_codes.h"
+#include "base/status.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
 #include "node/cluster/cluster_survey.h"
@@ -163,17 +165,9 @@ int TakeSnapshot(const Arguments& arguments) {
   return all.empty() ? kExitFailed : SendLeaderAction(arguments, members, routes::kSnapshot);
 }
 
-// Goes only to the present leader, because its successor must not step down too.
 int StepDown(const Arguments& arguments) {
   const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
-  if (all.empty()) {
-    return kExitFailed;
-  }
-  const SurveyedNode* const leader = LeaderOf(all);
-  if (leader == nullptr) {
-    return FailCommand("cluster", "no node accepts commands now");
-  }
-  return SendNodeAction(arguments, leader->addresses.rest, routes::kStepDown, {});
+  return all.empty() ? kExitFailed : SendStepDown(arguments, all);
 }
 
 // Purges the part of the log that no node needs. An unreachable node may need the whole log.

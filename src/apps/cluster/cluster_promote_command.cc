@@ -3,17 +3,16 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <cstdint>
+#include <memory>
 #include <string>
 
 #include "admin/api/admin_client.h"
 #include "admin/api/admin_route.h"
 #include "apps/common/command_error.h"
-#include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
-#include "base/time_units.h"
 #include "net/tls/trust.h"
+#include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_addresses.h"
 #include "node/promotion/fence.h"
@@ -114,7 +113,7 @@ int RunWaiveOffsite(const std::string& config_path) {
   int exit_code = 0;
   for (const ClusterMember& member : config.members) {
     const auto response =
-        AdminClient({PeerAddressOf(member)}, *credentials).SendToNode(routes::kWaiveOffsite);
+        AdminClient({PeerAddressOf(member)}, *credentials).Send(routes::kWaiveOffsite);
     if (response && response->ok()) {
       fmt::print("member {} pays without the second site until that site has caught up\n",
                  member.id);

@@ -7,10 +7,10 @@
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <thread>
-#include <utility>
 #include <vector>
 
 #include "admin/api/admin_route.h"
@@ -22,6 +22,7 @@
 #include "base/exit_codes.h"
 #include "base/program_version.h"
 #include "client/rest/rest_request.h"
+#include "node/cluster/cluster_survey.h"
 #include "protocol/rules.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/upgrade_plan.h"
@@ -31,8 +32,6 @@ namespace {
 
 constexpr NewProgram kThisProgram = {.version = kProgramVersion, .newest_rules = kNewestRules};
 constexpr std::chrono::milliseconds kPollInterval{500};
-// Enough polls for all members to apply the entry that activates the rules.
-constexpr int kPollsAfterActivation = 40;
 
 struct UpgradeArguments {
   bool follow = false;
@@ -143,12 +142,10 @@ std::string PlanJson(const UpgradePlan& plan, const std::vector<SurveyedNode>& a
 
 // ---- actions ----
 
-// Asks the leader to activate the rules, and waits until they are in force on all members.
-int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
-  if (leader == nullptr) {
-    return FailCommand("cluster", "no node accepts commands now");
-  }
-  if (!HasProgram(*leader->status, kThisProgram)) {
+// Asks the leader to activate the rules, and waits until they are in force on all running members.
+int Activate(const ClusterArguments& arguments, std::vector<SurveyedNode>& all) {
+  if (const SurveyedNode* const leader = LeaderOf(all);
+      leader != nullptr && !HasProgram(*leader->status, kThisProgram)) {
     return FailCommand(
         "cluster",
         fmt::format("the rules cannot be activated yet: member {} at {} is the leader and runs a "
@@ -157,18 +154,12 @@ int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
   }
   RestParameters parameters;
   parameters.Add("rules", static_cast<std::uint64_t>(kNewestRules));
-  const int exit_code =
-      SendNodeAction(arguments, leader->addresses.rest, routes::kActivateRules, parameters);
-  for (int polls = 0; exit_code == 0 && polls < kPollsAfterActivation; ++polls) {
-    if (std::ranges::all_of(QueryAllNodes(leader->addresses.rest), FollowsNewestRules)) {
-      return 0;
-    }
-    std::this_thread::sleep_for(kPollInterval);
-  }
-  if (exit_code == 0) {
-    PrintError("cluster", "not all members have reported the new rules yet: check again");
-  }
-  return exit_code == 0 ? kExitFailed : exit_code;
+  const auto are_in_force = [](const auto& members, const NodeStatus& /*asked*/, bool /*agreed*/) {
+    return LeaderOf(members) != nullptr && std::ranges::all_of(members, [](const auto& seen) {
+             return !seen.status || FollowsNewestRules(seen);
+           });
+  };
+  return SendWatchedAction(arguments, all, {routes::kActivateRules, parameters, are_in_force});
 }
 
 void Show(const ClusterArguments& arguments, const UpgradePlan& plan,
@@ -182,7 +173,7 @@ void Show(const ClusterArguments& arguments, const UpgradePlan& plan,
 // last member left to upgrade.
 int Follow(const ClusterArguments& arguments, std::vector<SurveyedNode>& all) {
   std::string shown;
-  for (bool failed_before = false;;) {
+  for (;;) {
     const UpgradePlan plan = BuildPlan(all);
     if (const std::string text = PlanText(arguments, plan, all); text != shown) {
       std::fputs(shown.empty() || arguments.json ? "" : "\n", stdout);
@@ -193,13 +184,9 @@ int Follow(const ClusterArguments& arguments, std::vector<SurveyedNode>& all) {
       return 0;
     }
     if (plan.step == UpgradeStep::kStepDown) {
-      const int exit_code =
-          SendNodeAction(arguments, LeaderOf(all)->addresses.rest, routes::kStepDown, {});
-      // Another node may have become the leader since the last poll.
-      if (exit_code != 0 && failed_before) {
-        return exit_code;
+      if (const int failed = SendStepDown(arguments, all); failed != 0) {
+        return failed;
       }
-      failed_before = exit_code != 0;
     }
     std::this_thread::sleep_for(kPollInterval);
     // Query each node directly, because any of them may be down.
@@ -220,10 +207,9 @@ int Upgrade(const ClusterArguments& arguments, const UpgradeArguments& options) 
     }
   }
   if (options.activate) {
-    if (const int failed = Activate(arguments, LeaderOf(all)); failed != 0) {
+    if (const int failed = Activate(arguments, all); failed != 0) {
       return failed;
     }
-    all = QueryAllNodes(arguments.node);
   }
   if (options.activate || !options.follow) {
     Show(arguments, BuildPlan(all), all);

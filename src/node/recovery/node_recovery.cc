@@ -4,20 +4,36 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <cstdlib>
+#include <mutex>
 #include <optional>
+#include <span>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "base/exit_codes.h"
 #include "base/logging.h"
+#include "base/status.h"
+#include "history/history_recorder.h"
+#include "node/cluster/cluster_identity.h"
 #include "node/cluster/cluster_survey.h"
+#include "node/config/exchange_config.h"
 #include "node/recovery/history_repair.h"
+#include "node/recovery/node_timeline.h"
 #include "node/recovery/restart.h"
+#include "node/recovery/rollback.h"
 #include "protocol/timeline/timeline.h"
+#include "recovery/backup/backup_manifest.h"
+#include "sequencer/aeron/aeron_sequencer.h"
+#include "sequencer/aeron/ingress_gate.h"
+#include "sequencer/aeron/recording/log_marker.h"
 #include "sequencer/members/identity_rule.h"
 #include "sequencer/members/loss_rule.h"
+#include "sequencer/members/node_status.h"
 #include "sequencer/members/recovery_rule.h"
+#include "sequencer/sequencer.h"
 
 namespace lockstep {
 namespace {
@@ -198,6 +214,11 @@ Status NodeRecovery::GiveUp(std::vector<std::int32_t> members, const std::string
       members.size() > config_.members.size() / 2) {
     return {StatusCode::kInvalidArgument,
             "name a minority of the other members, and an id of 16 hexadecimal digits"};
+  }
+  // A copy of the request. A node without a log may have taken the id from a peer instead.
+  if (identity_.id() == new_id &&
+      (accepted_loss().given_up == members || sequencer_.leader_hint() >= 0)) {
+    return Status::Ok();
   }
   const auto log = sequencer_.log_state();
   if (!log) {
