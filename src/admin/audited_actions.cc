@@ -85,7 +85,7 @@ void AuditedActions::Show(std::string_view name, const HttpRequest& request,
 
 void AuditedActions::Run(std::string_view name, MovesValue moves_value, const HttpRequest& request,
                          const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
-                         std::uint32_t roles) {
+                         std::uint32_t roles, bool task_knows_copies) {
   Admit(name, request, *responder, roles, [&](OperatorRequest& received, const RejectFn& reject) {
     ParameterReader& reader = received.reader();
     Task task = prepare(reader);
@@ -98,7 +98,7 @@ void AuditedActions::Run(std::string_view name, MovesValue moves_value, const Ht
                               .request = sender.request_id,
                               .action = HashOfRequest(name, received.parameters()),
                               .received_ns = request.received_ns()};
-    if (const Execution* const original = FindOriginal(execution)) {
+    if (const Execution* const original = task_knows_copies ? nullptr : FindOriginal(execution)) {
       HttpReply reply;
       reply.body = original->response;
       return responder->Send(std::move(reply));

@@ -52,10 +52,11 @@ class AuditedActions {
   using Task = std::function<void(Finish)>;
   // Parses the action's parameters, and returns the task to run.
   using Prepare = std::function<Task(ParameterReader&)>;
-  // `name` must be a string literal. Each of `roles` suffices instead of ADMIN.
+  // `name` must be a string literal. Each of `roles` suffices instead of ADMIN. With
+  // `task_knows_copies`, a copy runs the task again, which then reports the original's progress.
   void Run(std::string_view name, MovesValue moves_value, const HttpRequest& request,
            const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
-           std::uint32_t roles = 0);
+           std::uint32_t roles = 0, bool task_knows_copies = false);
 
   // Serves a read-only request, which is audited only if it is rejected. `respond` is called
   // synchronously, or not at all.

@@ -257,7 +257,8 @@ void AdminRouter::Queue(const AdminEndpoint& endpoint, const HttpRequest& reques
   ParameterReader unchecked(parameters, no_reference);
   const MovesValue moves_value =
       OnlyStops(endpoint.id, unchecked, no_reference) ? MovesValue::kNever : endpoint.moves_value;
-  deps_.actions.Run(endpoint.action, moves_value, request, responder, prepare, endpoint.roles);
+  deps_.actions.Run(endpoint.action, moves_value, request, responder, prepare, endpoint.roles,
+                    /*task_knows_copies=*/true);
 }
 
 void AdminRouter::ShowActions(const HttpRequest& request,
