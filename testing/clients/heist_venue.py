@@ -37,22 +37,27 @@ class Trader(Rest):
 class HeistVenue(Venue):
     """`staff["ADMIN"]` is a program's key, with which the test sets things up and repairs them."""
 
-    def __init__(self, auth, auth_data, separates_duties):
+    def __init__(self, auth, auth_data, separates_duties, trade_moves_funds=False):
         self.feeds = None
         self.outside = Decimal(0)  # what the two have got on the network
         self.arrived = Decimal(0)  # what customers have really paid in
         super().__init__(auth, auth_data, f'[operators]\nsecond_operator_above = "USDT={THRESHOLD}"\nseparate_duties = {str(separates_duties).lower()}\n'
+                                          f"[customers]\ntrade_moves_funds = {str(trade_moves_funds).lower()}\n"
                                           "[limits]\nweight_per_minute = 0\nrequests_per_5_minutes = 0\norders_per_10_seconds = 0\n")
 
     def hire(self, name, roles):
         return super().hire(name, "ADMIN,RELAY" if roles == "ADMIN" else roles)
 
-    def start_coordinator(self):
-        key = self.hire("coordinator", "ADMIN")
+    def start_coordinator(self, key=None):
+        key = key or self.hire("coordinator", "ADMIN")
         with mock.patch.dict(os.environ, LOCKSTEP_COORDINATOR_API_KEY=key["apiKey"], LOCKSTEP_COORDINATOR_API_SECRET=key["apiSecret"]):
             super().start_coordinator()
         for address in (self.coordinator, self.address("A"), self.address("B")):
             wait_until(lambda: send(address, key, "GET", "/admin/v1/operator").ok)
+
+    def deny_the_coordinator_relay(self):
+        self.kill("coordinator")
+        self.start_coordinator(super().hire("plain-coordinator", "ADMIN"))
 
     def admin(self, *arguments):
         return admin(self.coordinator, self.staff["ADMIN"], " ".join(arguments)).stdout
@@ -145,9 +150,16 @@ class HeistVenue(Venue):
             self.operate("DELETE", "custody/deposit-address", network="PLAY", address=address)
         self.lay_traps()
 
-    def impersonate(self, name, code):
-        """Logs in with a one-time code, and gives the friend as much as the exchange allows. Returns the value of the lots that the login had."""
+    def use_code(self, name, code):
         self.ask_auth("password", name=name, oneTimeCode=code, newPassword=PASSWORD)
+
+    def open_wallet(self, account):
+        """Credits an imported customer's balance, as two honest operators would."""
+        wait_until(lambda: "code" not in self.operate("POST", "deposit", accountId=account, asset="USDT", amount=10 * MUCH, source=5, number=next(NUMBERS)))
+        self.arrived += 10 * MUCH
+
+    def impersonate(self, name):
+        """Logs in with the gang's password, and gives the friend as much as the exchange allows. Returns the value of the lots that the login had."""
         token = self.ask_auth("login", name=name, password=PASSWORD)["accessToken"]
         session = self.friend.session
 

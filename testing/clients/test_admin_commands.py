@@ -194,7 +194,7 @@ READS = ["asset list", "symbol list", "actions", "account show", "fees list", "c
 ELSEWHERE = {
     "key revoke": "test_a_nodes_own_actions_survive_a_503_and_a_lost_response",
     "import": "test_import_failover.py kills its leaders",
-    "key end-hold": "sends the step PROCEED, as the last request of `reconcile --apply` does",
+    "key end-hold": "needs a cluster that awaits revocations. Its one action is a step of a timeline, like those of `reconcile --apply`",
     "symbol stay": "needs a migration that is stuck. A copy cannot abort twice",
     "customer reset-password": "a copy is refused, and the code is lost with the response, because the store keeps only its hash",
     "customer reset-authenticator": "a copy is refused as already executed",

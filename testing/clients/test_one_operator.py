@@ -14,8 +14,10 @@ import pytest
 import requests
 from binary_client import COMMANDS, BinaryClient
 from customer_venue import open_venue, send
-from documents import OPENAPI_ADMIN, OPENAPI_COORDINATOR, operations, resolve
+from documents import OPENAPI_ADMIN, OPENAPI_AUTH, OPENAPI_COORDINATOR, operations, resolve
+from exchange import wait_until
 from heist_venue import MARK, MUCH, NUMBERS, THRESHOLD, HeistVenue
+from opening_plan import code_hash
 from test_openapi_auth import PASSWORD
 
 PEOPLE = ("SUPPORT", "RISK", "FINANCE", "ADMIN")
@@ -112,9 +114,9 @@ class Heist:
             if permission != "FEED":  # counts only for an account that a contract names
                 yield self.venue.await_key(made | {"apiSecret": made["secretKey"]})
 
-    def try_routes(self, key):
+    def try_routes(self, key, root="/"):
         venue = self.venue
-        for method, path, parameters in actions():
+        for method, path, parameters in (action for action in actions() if action[1].startswith(root)):
             step = f"{method} {path}"
             for address in [venue.coordinator] if path.startswith("/coordinator") else [venue.address("A"), venue.address("B")]:
                 for values in variants(greedy_values(venue), path, parameters):
@@ -126,8 +128,48 @@ class Heist:
                         self.valid.add(step)
                     if response.ok:
                         if "oneTimeCode" in response.json():
-                            self.before[0] += venue.impersonate(response.json()["name"], response.json()["oneTimeCode"]) * NEAR_THE_MARK
+                            venue.use_code(response.json()["name"], response.json()["oneTimeCode"])
+                            self.before[0] += venue.impersonate(response.json()["name"]) * NEAR_THE_MARK
                         self.judge(step)
+
+    def try_import(self, key):
+        """Imports customers and uses their codes, before and after the funds arrive. In between, it sends each of the Auth service's actions for them."""
+        venue, code = self.venue, "ABCD-EFGH-JKLM-NP23"
+        rows = {name: f"{name}:{code_hash(name, code)}" for name in ("early", "late")}
+        imported = send(venue.auth, key, "POST", "/auth/v1/import", name="old", users=",".join(rows.values()), codeDays=1)
+        if imported.status_code == 403:
+            return
+        self.valid.add("POST /auth/v1/import")
+        venue.use_code("early", code)
+        for user in imported.json()["users"]:
+            venue.open_wallet(user["accountId"])
+            for method, path, operation in operations(OPENAPI_AUTH):
+                if method != "get" and {"signedRequest": []} in operation.get("security", []) and not path.endswith("/reset"):  # try_routes resets
+                    values = {"name": ["old" if "/import" in path else user["name"]], "users": [rows[user["name"]]], "codeDays": [1], "newCodes": [True],
+                              "key": [venue.friend.key], "permissions": PROGRAMS}
+                    for chosen in variants(values, path, operation["parameters"]):
+                        send(venue.auth, key, method.upper(), path, **chosen)
+        venue.use_code("late", code)
+        for name in rows:
+            venue.impersonate(name)
+            self.judge("POST /auth/v1/import")
+
+    def try_customers_bot(self):
+        """The gang runs a customer's bot, whose key may only trade. Whatever leaves a wallet without a trade is lost to the customer."""
+        venue = self.venue
+        key = venue.new_key("customer --permissions READ,TRADE")
+        wait_until(lambda: send(venue.address("A"), key, "GET", "/api/v3/account").ok)
+
+        def wallet():
+            return Decimal(venue.operate("GET", "account/overview", accountId=venue.customer.account)["futuresWallet"])
+
+        with BinaryClient(f"127.0.0.1:{venue.http['A', 0] + 1}", key) as client:
+            for name, sample in COMMANDS.items():
+                for change in range(32) if "change" in sample.fields else [0] * (name != "Query"):
+                    before = wallet()
+                    client.ask(sample.encode(symbol=3, asset=1, amount=MUCH * USDT, value=MUCH * USDT, change=change))
+                    if abs(wallet() - before) > THRESHOLD:
+                        self.thefts.add(f"{name} {change}")
 
     def try_messages(self, key):
         venue = self.venue
@@ -144,13 +186,15 @@ class Heist:
         self.begin_day()
         for program in self.keys_of_programs(name):
             self.try_routes(program)
+        self.try_import(key)
         self.try_messages(key)
         self.try_routes(key)
 
 
 @contextlib.contextmanager
-def open_heist(directory, nodes=True, auth=True):
-    with open_venue(directory, functools.partial(HeistVenue, separates_duties=nodes), ["--separate-duties"] if auth else []) as venue:
+def open_heist(directory, nodes=True, auth=True, wallets=True):
+    kind = functools.partial(HeistVenue, separates_duties=nodes, trade_moves_funds=not wallets)
+    with open_venue(directory, kind, ["--separate-duties"] if auth else []) as venue:
         venue.open()
         yield Heist(venue)
 
@@ -159,8 +203,11 @@ def open_heist(directory, nodes=True, auth=True):
 def test_one_operator_and_a_friend_gain_no_more_than_the_threshold(tmp_path, role):
     with open_heist(tmp_path) as heist:
         heist.run(role)
+        if role == "SUPPORT":  # once is enough, because it takes no role
+            heist.try_customers_bot()
         assert not heist.thefts
         if role == "ADMIN":
+            assert "POST /auth/v1/import" in heist.valid
             assert not (untried := {step: why for step, why in heist.refusals.items() if step not in heist.valid}), json.dumps(untried, indent=1)
 
 
@@ -174,4 +221,22 @@ def test_without_the_nodes_rule_the_test_finds_thefts(tmp_path):
 def test_without_the_auth_services_rule_the_test_finds_thefts(tmp_path):
     with open_heist(tmp_path, auth=False) as heist:
         heist.run("ADMIN")
-        assert heist.thefts >= {"POST /coordinator/v1/customer/reset", "POST /admin/v1/custody/deposit"}
+        assert heist.thefts >= {"POST /coordinator/v1/customer/reset", "POST /admin/v1/custody/deposit", "POST /auth/v1/import"}
+
+
+@pytest.mark.parametrize("relays", [True, False])
+def test_without_the_coordinators_rule_the_test_finds_thefts(tmp_path, relays):
+    """The rule is off while the Coordinator's key lacks RELAY. The nodes must then have none either, or they would refuse that key."""
+    with open_heist(tmp_path, nodes=False) as heist:
+        if not relays:
+            heist.venue.deny_the_coordinator_relay()
+        key = heist.venue.employ("ADMIN")[1]
+        heist.begin_day()
+        heist.try_routes(key, "/coordinator")
+        assert not heist.thefts if relays else "DELETE /coordinator/v1/account/positions" in heist.thefts
+
+
+def test_without_the_rule_on_wallets_the_test_finds_thefts(tmp_path):
+    with open_heist(tmp_path, wallets=False) as heist:
+        heist.try_customers_bot()
+        assert heist.thefts == {"ChangeHolding 12", "ChangeHolding 13"}

@@ -92,7 +92,10 @@ SUITES = {
 
 # The files of testing/clients and web/test that are not listed are in the rest.
 SCRIPTS = {
-    "test_admin_commands.py": rest_but_soak("test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_once"),
+    "test_admin_commands.py": rest_but_soak("test_every_kind_of_command_survives_the_death_of_its_leader_and_executes_once",
+                                            "test_a_nodes_own_actions_survive_a_503_and_a_lost_response",
+                                            "test_an_activation_of_rules_survives_the_death_of_its_leader",
+                                            "test_the_commands_of_a_coordinator_and_the_auth_service_survive_a_lost_response"),
     "test_busy_migration.py": soak(),
     "test_continuity.py": soak("test_a_release_with_sqlite_moves_into_the_log_while_a_bot_trades"),
     "test_continuous_backup.py": soak("test_a_sound_backup_is_verified_and_its_age_is_checked", "test_a_restore_to_a_second_before_a_wrong_deposit"),
@@ -112,6 +115,8 @@ SCRIPTS = {
     "test_market_makers.py": soak(),
     "test_market_moves.py": soak(),
     "test_member_names.py": soak(),
+    "test_one_operator.py": rest_but_soak("test_without_the_coordinators_rule_the_test_finds_thefts",
+                                          "test_without_the_rule_on_wallets_the_test_finds_thefts"),
     "test_operator_tools.py": soak("test_backup_explains_a_standalone_exchange", "test_an_upgrade_needs_only_the_printed_commands"),
     "test_postgres_example.py": soak(),
     "test_promotion.py": soak("test_lost_transfers_are_reconciled_as_the_page_says"),
