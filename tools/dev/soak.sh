@@ -109,6 +109,13 @@ soak_greedy() {
     stage greedy build/clients/python/bin/python -m pytest -qsx testing/clients/test_greedy.py
 }
 
+soak_edge() {
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  LOCKSTEP_SEEDS=${LOCKSTEP_SEEDS:-$(((rounds + 3) / 4))} LOCKSTEP_SEED=${LOCKSTEP_SEED:-$RANDOM} \
+    stage edge build/clients/python/bin/python -m pytest -v testing/clients/test_one_exchange.py
+}
+
 soak_asan() {
   setup sanitize
   counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
@@ -153,4 +160,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "tests simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "tests simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy edge asan tsan fuzz tidy arm64 conda operators" "$@"
