@@ -87,23 +87,11 @@ def withdraw_and_transfer_once(venue, main, sub):
     accepted(main.rest("POST /sapi/v1/capital/withdraw/apply", coin=QUOTE, amount=100, **WITHDRAW_TO))
     assert len(accepted(main.rest("GET /sapi/v1/capital/withdraw/history"))) == 1
     await_usdt(main, 900)
-
-    def transfer(amount):
-        return main.rest("POST /sapi/v1/sub-account/universalTransfer", toEmail=sub.keys["accountId"], fromAccountType="SPOT", toAccountType="SPOT", asset=QUOTE, amount=amount)
-
-    moved = 0
-    if (response := transfer(400)).ok:
-        moved = 400
-    else:  # the old release fetches no funds for this request
-        assert response.body["code"] == -4026 and set(venue.programs.values()) != {LOCKSTEP}, response
-    at_b = Client(venue.address(("B", 0)), main.keys)
-    await_usdt(main, 900 - moved)
-    accepted(main.rest("POST /sapi/v1/asset/transfer", type="ISOLATEDMARGIN_ISOLATEDMARGIN", fromSymbol="B", toSymbol="A", asset=QUOTE, amount=at_b.balances()[QUOTE].free))
-    await_usdt(Client(venue.address(("A", 0)), main.keys), 900 - moved)
-    accepted(transfer(50))
-    assert accepted(main.rest("GET /sapi/v1/sub-account/universalTransfer"))["totalCount"] == 1 + bool(moved)
-    await_usdt(main, 850 - moved)
-    await_usdt(sub, 50 + moved)
+    route = "/sapi/v1/sub-account/universalTransfer"
+    accepted(main.rest(f"POST {route}", toEmail=sub.keys["accountId"], fromAccountType="SPOT", toAccountType="SPOT", asset=QUOTE, amount=400))
+    await_usdt(main, 500)
+    await_usdt(sub, 400)
+    assert accepted(main.rest(f"GET {route}"))["totalCount"] == 1
 
 
 def test_programs_keep_working(venue):

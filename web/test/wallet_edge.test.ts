@@ -19,6 +19,8 @@ let edge: string;
 let browser: Browser;
 let page: Page;
 let token: string;
+let accountId: number;
+let admin: string[];
 
 before(async () => {
   const secret = join(directory, "feed-secret");
@@ -28,9 +30,10 @@ before(async () => {
   const service = new URL(auth.address).host;
   clusters = await Clusters.start(`\n[auth]\nservice = "${service}"\nsecret = "${secret}"\n`);
   const coordinator = new URL(clusters.address).host;
-  const admin = ["admin", "--http", coordinator, "--keys", join(clusters.directory, "keys/dev-keys.json")];
+  admin = ["admin", "--http", coordinator, "--keys", join(clusters.directory, "keys/dev-keys.json")];
   execFileSync(LOCKSTEP, [...admin, "cluster", "custody", "B"]);
-  const started = await startProcess("edge", "--coordinator", coordinator, "--auth", service, ...ANY_PORT);
+  const options = ["--coordinator", coordinator, "--auth", service, "--whole-responses"];
+  const started = await startProcess("edge", ...options, ...ANY_PORT);
   clusters.children.push(started.child);
   edge = started.address;
   await until(async () => (await fetch(`${edge}/api/v3/exchangeInfo?symbol=BTCUSDT`)).ok);
@@ -38,6 +41,7 @@ before(async () => {
   page = await openPage(browser, `${edge}/?symbol=BTCUSDT`, [], { locale: "en-GB" });
   await logInAsGuest(page);
   token = await guestToken(page);
+  accountId = (await withToken(token, "GET", `${edge}/api/v3/account`)).uid;
   execFileSync(LOCKSTEP, [...admin, "custody", "terms", "USDT", "PLAY", "--address-delay-seconds", "0"]);
 });
 
@@ -92,4 +96,14 @@ test("an exchange without futures says so, and a cluster's outage is announced",
   await expectText(page, "#missing", /not responding: A/);
   await page.reload();
   await expectText(page, "#missing", /not responding: A/);
+});
+
+test("the trading page opens and trades on the cluster that is left, where other clients get no partial response", async () => {
+  const headers = { Authorization: `Bearer ${token}` };
+  assert.equal((await fetch(`${edge}/api/v3/account`, { headers })).status, 503);
+  const deposit = ["deposit", String(accountId), "USDT", "10", "--source", "7", "--number", "1"];
+  execFileSync(LOCKSTEP, [...admin, ...deposit]);
+  await page.goto(`${edge}/?symbol=ETHUSDT`);
+  await order(page, "buy", "600", "0.01");
+  await page.waitForSelector("#orders tbody tr:has-text('600.00')");
 });

@@ -5,7 +5,7 @@ import { type Decimal, divide, formatExact, min, parse } from "../common/decimal
 import { type LoadState, retryDelayMs } from "../common/resource.ts";
 import { createSigner, type Key, type Parameters, randomId, signed } from "../common/sign.ts";
 import { type ApiResponse, ConnectionLost, ReconnectingSocket } from "../common/socket.ts";
-import { market } from "../market/market.ts";
+import { ACCEPT_PARTIAL, market } from "../market/market.ts";
 import {
   type Amendment,
   type Fill,
@@ -374,9 +374,12 @@ class Account {
     }
     return fetch(`${this.leader}${path}?${query}`, {
       method,
-      headers: this.session
-        ? { Authorization: `Bearer ${token ?? (await this.session.token())}` }
-        : { "X-MBX-APIKEY": this.user },
+      headers: {
+        ...ACCEPT_PARTIAL,
+        ...(this.session
+          ? { Authorization: `Bearer ${token ?? (await this.session.token())}` }
+          : { "X-MBX-APIKEY": this.user }),
+      },
       signal: AbortSignal.timeout(5_000),
     });
   }
@@ -389,7 +392,7 @@ class Account {
     );
     const base = isLeader ? market.base : market.leader?.rest;
     this.leader = base ?? "";
-    return base ? `${base.replace(/^http/, "ws")}/ws-api/v3` : null;
+    return base ? `${base.replace(/^http/, "ws")}/ws-api/v3?partial=true` : null;
   }
 
   private async synchronise(): Promise<void> {

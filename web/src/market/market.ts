@@ -17,6 +17,9 @@ import {
   updateInstrument,
 } from "./instrument.ts";
 
+/** Asks an edge for the responding clusters' part of a merged response, so that a page outlives one cluster's outage. */
+export const ACCEPT_PARTIAL = { "X-Lockstep-Partial": "true" };
+
 const LEADER_STREAM = "/topic/cluster/leader";
 const REQUEST_TIMEOUT_MS = 10_000;
 /** A market with fewer 1-minute candles than this opens with 1-second candles. */
@@ -138,6 +141,8 @@ class Market {
       throw new Error(`${path}: rate limited`);
     }
     const response = await fetch(`${this.base}${path}?${new URLSearchParams(parameters)}`, {
+      // Only the page's own origin can be an edge. Elsewhere the header needs a preflight, which allowed_origins may refuse.
+      headers: this.base === location.origin ? ACCEPT_PARTIAL : {},
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     });
     if (response.status === 429 || response.status === 418) {
