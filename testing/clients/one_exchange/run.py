@@ -8,7 +8,6 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from local_processes import wait_until
-
 from one_exchange.client import Client, balances_of
 from one_exchange.expectation import Expectation, State
 from one_exchange.script import ACCOUNTS, Script

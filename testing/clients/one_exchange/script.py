@@ -52,7 +52,7 @@ class Step:
 
 
 def cut(amount, unit):
-    return max(unit, Decimal(amount).quantize(unit, ROUND_DOWN))
+    return Decimal(amount).quantize(unit, ROUND_DOWN)
 
 
 def order_exists(symbol, name, status=None):
@@ -136,7 +136,7 @@ class Script:
 
     def _amount(self, budget):
         """The last digits identify the request in a history."""
-        return max(0, cut(budget, CENT) - CENT) + next(self.numbers) * Decimal("0.00001")
+        return cut(budget, CENT) - next(self.numbers) * Decimal("0.00001") if budget > 1 else 0
 
     def _limit(self, account, symbol, side, price, budget, **more):
         name = self._name()

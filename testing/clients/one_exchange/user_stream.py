@@ -8,7 +8,6 @@ import time
 from decimal import Decimal
 
 from local_processes import wait_until
-
 from one_exchange.client import SOCKET_ERRORS, TIMEOUT_S, balances_of, without_zeros
 
 

@@ -10,9 +10,8 @@ from cluster import await_rules
 from custody import NO_RATE_LIMITS
 from local_node import addresses, remove_drivers, write_settings
 from local_processes import LOCKSTEP, Process, fetch, fetch_json, free_ports, wait_until
-from rest import Rest, now_ms
-
 from one_exchange.wire import Wire
+from rest import Rest, now_ms
 
 QUOTE = "USDT"
 BASES = {"SOLUSDT": "SOL", "XRPUSDT": "XRP", "ADAUSDT": "ADA"}

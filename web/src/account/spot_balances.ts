@@ -26,7 +26,7 @@ export function parseBalances(rows: BalanceRow[]): Map<string, Balance> {
 export class SpotBalances {
   byAsset = new Map<string, Balance>();
 
-  /** Whether an edge adds up several clusters' wallets. An event then covers only one of them. Null: not known yet. */
+  /** Whether an edge adds up several clusters' wallets. An event of a 0.4 node covers only one of them. Null: not known yet. */
   private isMerged: boolean | null = null;
   private isOutdated = false;
   private isReading = false;
