@@ -3,6 +3,7 @@
 import contextlib
 import itertools
 import json
+import re
 import subprocess
 
 import requests
@@ -165,7 +166,8 @@ class Venue:
     def new_customer(self):
         """Returns the keys of a main account, which may withdraw, and of its sub-account. Both are empty."""
         login = {"name": f"user{next(self.numbers)}", "password": PASSWORD}
-        main = self._ask_auth("user", **login)["accounts"][0]["accountId"]
+        create = [self.program("auth"), "auth", "--data", self.directory / "auth", "user", "create", login["name"]]  # one address may register only 20 users
+        main = int(re.search(r"accounts=(\d+)", subprocess.run(create, input=PASSWORD, capture_output=True, text=True, check=True).stdout)[1])
         token = self._ask_auth("login", **login)["accessToken"]
         sub = self._ask_auth("account", token, label="bots")["accountId"]
         keys = [self._ask_auth("key", token, accountId=main, permissions=["READ", "TRADE", "TRANSFER", "WITHDRAW"], addresses=["127.0.0.1"], password=PASSWORD),
