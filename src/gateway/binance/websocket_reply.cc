@@ -45,7 +45,7 @@ void WebSocketReply::Send(ApiResponse response) {
     response.body.back() = ',';
     response.body.append("\"data\":{").append(response.details).append("}}");
   }
-  if (response.retry_after_s != 0 && !response.body.contains("\"data\"")) {
+  if (response.retry_after_s != 0 && response.details.empty()) {
     response.body = WithRetryAfter(response.body, context_.received_ns, response.retry_after_s);
   }
   if (!response.redirect_to.empty()) {

@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "gateway/api/api_error.h"
+#include "net/http_request.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 
@@ -58,7 +60,8 @@ std::shared_ptr<ApiReply> OffsiteReplies::InFrontOf(std::shared_ptr<ApiReply> cl
 bool OffsiteReplies::MayPass(const ApiResponse& response, HeldBodies bodies) const {
   // Redirects, failures and parameter errors (-11xx) report no result. The engine's rejections do.
   if (response.status / 100 == 3 || response.status >= 500 ||
-      response.body.starts_with(R"({"code":-11)")) {
+      (response.status != kHttpOk &&
+       JsonReader(ParseJson(response.body)).Number("code") / 100 == -11)) {
     return true;
   }
   if (bodies == HeldBodies::kChangedClaims && !response.body.contains(R"("CLAIMED")")) {

@@ -62,8 +62,8 @@ void FuturesOrderEndpoints::Place(const ApiCall& call, ParameterReader& reader) 
   if (!ConfineToClosing(request, state_.MarkOf(request.symbol->id))) {
     ApiError error = MakeError(ErrorKind::kRejectedApiKey);
     error.message =
-        "An operator has reset this login. Until the hold ends, it can only reduce a position with "
-        "a MARKET, IOC or FOK order, while the contract has a current mark price.";
+        "An operator has reset or imported this login. Until the hold ends, it can only reduce a "
+        "position with a MARKET, IOC or FOK order, while the contract has a current mark price.";
     return call.Reject(error);
   }
   ApiCall confined = call;
