@@ -194,6 +194,18 @@ def test_a_batch_gets_both_assets_and_places_each_order_once(poor_on_b):
     assert len(poor_on_b.open_orders()) == 4
 
 
+def test_a_client_that_a_node_throttles_gets_429_from_the_edge():
+    limited = Clusters(nodes=1, names="A", sections="[customers]\nmessages_per_second = 1\n")
+    try:
+        alice = Rest(limited.edge, limited.keys["alice"])
+        with ThreadPoolExecutor(16) as pool:
+            responses = pool.map(lambda price: alice.call("POST", "/api/v3/order", BUY | {"symbol": "BTCUSDT", "price": price, "timestamp": now_ms()}, signed=True),
+                                 range(100, 116))
+            assert {response.status_code for response in responses} == {200, 429}
+    finally:
+        limited.stop()
+
+
 def test_an_order_that_goes_directly_to_a_node_is_funded(poor_on_b):
     response = requests.post(f"http://{poor_on_b.clusters.address('B')}/api/v3/order", data=BUY, headers=poor_on_b.headers, timeout=20)
     assert response.json().get("status") == "NEW", response.text

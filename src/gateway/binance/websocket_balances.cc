@@ -14,6 +14,9 @@
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/websocket_reply.h"
 #include "gateway/binance/websocket_session.h"
+#include "gateway/shares/customer_pacer.h"
+#include "gateway/shares/customer_share.h"
+#include "gateway/shares/demand.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 
@@ -58,7 +61,12 @@ void WebSocketApiSession::SendStreamBalances(WebSocketRequest& request, std::int
         {.body = JsonObject(write),
          .crossings = ToJson(state.migrations.Report(state.reference, state.partition, wallet))});
   };
-  if (!owner_.queries_.QueryWallet(stream->second->identity().account, received_ns, respond)) {
+  const Identity& identity = stream->second->identity();
+  CustomerShares* const shares = state.limits.shares();
+  CustomerPacer pacer(shares == nullptr ? nullptr
+                                        : shares->OfKey(identity.account, identity.permissions));
+  if (!pacer.Admit({Lane::kRead}, state.clock.MonotonicNs()) ||
+      !owner_.queries_.QueryWallet(identity.account, received_ns, respond)) {
     reply->Send(ErrorResponse(MakeError(ErrorKind::kBusy)));
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -21,8 +22,10 @@ namespace lockstep {
 namespace {
 
 constexpr const char* kShortfallsPath = "/admin/v1/transfers/shortfalls";
-// Both count polling intervals. A cluster that is silent for longer than an election is not asked.
+// These count polling intervals. A cluster that is silent for longer than an election gets only a
+// moment to show that it is back.
 constexpr std::uint64_t kMaxSourceSilence = 15;
+constexpr std::uint64_t kSilentSourceWait = 3;
 constexpr std::uint64_t kMaxRoundAge = 50;
 constexpr std::int64_t kWatchIntervalNs = 100 * kNsPerMs;
 constexpr std::int64_t kWatchBurstNs = 100 * kWatchIntervalNs;
@@ -42,6 +45,7 @@ struct ShortfallDriver::Round {
   bool is_asking = true;
   std::int64_t first_asked_ns = 0;
   std::uint64_t age = 0;
+  std::uint64_t asks_until_age = kMaxRoundAge;
 };
 
 void ShortfallDriver::OnInterval(const std::vector<std::string>& clusters) {
@@ -51,6 +55,10 @@ void ShortfallDriver::OnInterval(const std::vector<std::string>& clusters) {
   }
   silences_ = std::move(silences);
   std::erase_if(rounds_, [](const auto& round) { return ++round->age > kMaxRoundAge; });
+  for (const auto& round : rounds_) {
+    round->is_asking = round->is_asking && round->age <= round->asks_until_age;
+  }
+  ReportFinished();
 }
 
 void ShortfallDriver::OnList(const std::string& cluster, const TransferList& list) {
@@ -106,11 +114,14 @@ void ShortfallDriver::Begin(const std::string& target) {
       round->has_funds[shortfall.id] = false;
     }
     for (const auto& [cluster, silence] : silences_) {
-      if (cluster != target && silence <= kMaxSourceSilence) {
-        // A cluster that has missed a poll is asked last.
-        round->sources.insert(silence > 1 ? round->sources.begin() : round->sources.end(), cluster);
+      if (cluster != target) {
+        round->sources.push_back(cluster);
       }
     }
+    // A cluster that has missed a poll is asked last.
+    std::ranges::stable_sort(round->sources, std::greater(), [this](const std::string& cluster) {
+      return std::max<std::uint64_t>(silences_[cluster], 1);
+    });
     rounds_.push_back(round);
     AskNext(round);
   };
@@ -118,12 +129,17 @@ void ShortfallDriver::Begin(const std::string& target) {
 }
 
 void ShortfallDriver::AskNext(const std::shared_ptr<Round>& round) {
-  if (round->missing.empty() || round->sources.empty() || round->age > kMaxRoundAge) {
+  if (round->missing.empty() || round->sources.empty() || round->age > round->asks_until_age) {
     round->is_asking = false;
     return ReportFinished();
   }
   const std::string source = std::move(round->sources.back());
   round->sources.pop_back();
+  const auto silence = silences_.find(source);
+  const bool is_silent = silence == silences_.end() || silence->second > kMaxSourceSilence;
+  if (is_silent) {
+    round->asks_until_age = std::min(round->asks_until_age, round->age + kSilentSourceWait);
+  }
   if (const std::int64_t now_ns = clock_.MonotonicNs(); round->first_asked_ns == 0) {
     round->first_asked_ns = now_ns;
   } else {
@@ -143,7 +159,13 @@ void ShortfallDriver::AskNext(const std::shared_ptr<Round>& round) {
         }
         AskNext(round);
       },
-      [this, round](const std::string&) { AskNext(round); });
+      [this, round, is_silent](const std::string&) {
+        // The source may have the funds, and may respond next time.
+        for (const WalletShortfall& shortfall : round->missing) {
+          round->has_funds[shortfall.id] |= !is_silent;
+        }
+        AskNext(round);
+      });
 }
 
 void ShortfallDriver::OnSent(Round& round, const std::string& source,
