@@ -885,6 +885,7 @@ paths:
       x-action: null
       parameters:
         - {name: cluster, in: query, description: 'Only transfers to and from this cluster', schema: {type: string}}
+        - {name: awaitShortfalls, in: query, description: 'For Coordinators: wait up to 0.5 s until an order lacks funds', schema: {type: boolean}}
         - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
@@ -2093,6 +2094,7 @@ components:
               number: {type: integer}
               next: {type: integer, description: The number that the target expects next; on the source a tag of the timeline}
               units: {type: integer, format: int64, description: The amount that was SENT}
+              inTransit: {type: boolean, description: 'Nothing was sent, but funds of the wallet were on their way during the search'}
               state: {type: string, enum: [SENT, CREDITED, REFUSED, FINISHED, RETURNED, NOT_OPEN, NOT_NEXT, SETTLED, CONFLICT, REPEATED]}
     Shortfalls:
       description: Up to 150 shortfalls, each handed out once; none if the request reports results

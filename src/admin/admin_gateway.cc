@@ -22,12 +22,14 @@
 #include "admin/payment_ages.h"
 #include "admin/point_gate.h"
 #include "admin/term_routes.h"
+#include "admin/timeline_keeper.h"
 #include "base/counter.h"
 #include "base/strong_id.h"
 #include "client/routing/partition_map.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/authorization.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
@@ -38,6 +40,7 @@
 #include "gateway/ledger/offsite_replies.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -54,6 +57,9 @@ class HttpApiReply final : public ApiReply {
     reply.body = std::move(response.body);
     if (response.retry_after_s != 0) {
       reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
+    }
+    if (response.is_decided.value_or(false) && response.status != kHttpOk) {
+      reply.headers.emplace_back(kDecidedHeader, "true");
     }
     if (response.is_csv) {
       reply.content_type = kCsvContentType;
@@ -103,6 +109,7 @@ class AdminGateway::Impl final : public HttpHandler {
         trading_(deps.trading),
         partition_(deps.partition),
         allows_max_position_per_cluster_(deps.customers.allows_max_position_per_cluster),
+        timeline_(deps.timeline),
         points_(deps.timeline, deps.trading),
         authorization_(deps.keys, deps.clock),
         in_flight_(deps.shared.in_flight),
@@ -286,8 +293,11 @@ class AdminGateway::Impl final : public HttpHandler {
                               reader, reference_);
     reader.CheckAllRead();
     if (!reader.failed()) {
-      second_operator_.Apply(action, {endpoint, call.identity, keys_, reference_, partition_},
-                             reader);
+      const TimelineState timeline = timeline_ != nullptr ? timeline_->state() : TimelineState();
+      second_operator_.Apply(
+          action,
+          {endpoint, call.identity, keys_, reference_, partition_, timeline, call.received_ns},
+          reader);
     }
     if (reader.failed()) {
       Reject(call, attempt, *reader.error());
@@ -345,6 +355,7 @@ class AdminGateway::Impl final : public HttpHandler {
   IoThread& trading_;
   const PartitionView* const partition_;
   const bool allows_max_position_per_cluster_;
+  const TimelineKeeper* const timeline_;
   PointGate points_;
   GatewayCounters counters_;
   Authorization authorization_;

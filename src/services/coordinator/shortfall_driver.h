@@ -4,6 +4,9 @@
 // the leader when the transfers have arrived. TransferDriver polls the clusters and completes the
 // transfers. A lost round loses no funds: its orders time out.
 //
+// A request waits at each leader for the next shortfall. Each round adds lines to the audit logs, so
+// such requests start at most ten rounds a second in the long run. The polls find the rest.
+//
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
@@ -13,10 +16,12 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "base/clock.h"
 #include "protocol/text/transfer_list.h"
 #include "services/coordinator/operator_calls.h"
 
@@ -25,8 +30,9 @@ namespace lockstep {
 class ShortfallDriver {
  public:
   // `on_sent` learns of a cluster that has new transfers.
-  ShortfallDriver(OperatorCalls& calls, std::function<void(const std::string&)> on_sent)
-      : calls_(calls), on_sent_(std::move(on_sent)) {}
+  ShortfallDriver(const Clock& clock, OperatorCalls& calls,
+                  std::function<void(const std::string&)> on_sent)
+      : clock_(clock), calls_(calls), on_sent_(std::move(on_sent)) {}
 
   // Call once per polling interval, with the clusters of the map.
   void OnInterval(const std::vector<std::string>& clusters);
@@ -37,14 +43,18 @@ class ShortfallDriver {
 
  private:
   struct Round;
+  void Watch(const std::string& target);
   void Begin(const std::string& target);
   void AskNext(const std::shared_ptr<Round>& round);
   void OnSent(Round& round, const std::string& source, const std::vector<TransferResult>& results);
   void ReportFinished();
 
+  const Clock& clock_;
   OperatorCalls& calls_;
   const std::function<void(const std::string&)> on_sent_;
   std::map<std::string, std::uint64_t> silences_;  // intervals since each cluster's last response
+  std::set<std::string> watched_;
+  std::map<std::string, std::int64_t> next_watch_ns_;  // by cluster
   std::list<std::shared_ptr<Round>> rounds_;
 };
 

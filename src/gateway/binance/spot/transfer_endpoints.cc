@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -162,10 +163,11 @@ void TransferEndpoints::Fetch(const ApiCall& call) {
   if (asset == nullptr) {
     return call.Reject(MakeError(ErrorKind::kInvalidParameter, "asset"));
   }
-  // No Coordinator would complete a transfer to this cluster itself, or to an unknown one.
+  // No Coordinator would complete a transfer to this cluster itself, or to an unknown one. A cluster
+  // that fetches its own funds needs no edge's help.
   const auto map = state_.partition == nullptr ? nullptr : state_.partition->state();
   if (map == nullptr || map->map().FindCluster(call.fetch->to) == nullptr ||
-      call.fetch->to == state_.partition->own()) {
+      call.fetch->to == state_.partition->own() || FetchesOwnFunds(*map, call.fetch->to)) {
     return call.Reject(MakeError(ErrorKind::kInvalidParameter, "cluster"));
   }
   submitter_.Submit(call, SymbolId(),
