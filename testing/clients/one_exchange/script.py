@@ -99,8 +99,10 @@ class Script:
                 request.delay_s = self.random.uniform(0, 0.3 if step.migration else 0.01)
                 request.recv_window_ms = self.random.choice((1000, 3000))
             unlucky = self.random.choice(step.requests)
-            if number == lose_at:  # the request is too old by the time the edge notices
-                unlucky.silence_s, unlucky.recv_window_ms = 1.5, 1000
+            if number == lose_at:  # these requests are too old by the time the edge repeats them
+                for request in step.requests:
+                    request.silence_s, request.recv_window_ms = 1.5, 1000
+                unlucky.method = None
             elif self.random.random() < 0.1:
                 unlucky.silence_s = 0.02
             yield step
