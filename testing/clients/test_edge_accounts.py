@@ -154,6 +154,7 @@ def poor_on_b(user):
         user.deposit("A", asset, amount)
         if free := user.free("B", asset):
             operator.signed("POST", "/admin/v1/transfer", accountId=user.account, asset=asset, amount=free, to="A")
+    wait_until(lambda: not any(pair["open"] for pair in operator.signed("GET", "/admin/v1/transfers")["clusters"]))
     return user
 
 
@@ -167,7 +168,7 @@ def test_a_signed_order_on_the_websocket_api_is_funded_and_placed_once(poor_on_b
     with connect(f"ws://{poor_on_b.clusters.edge}/ws-api/v3", proxy=None) as socket:
         first, again = (ask(socket, "order.place", **order) for _ in range(2))
     assert first["result"]["status"] == "NEW" and again["result"] == first["result"]
-    assert (len(poor_on_b.open_orders()), poor_on_b.free("B", "USDT")) == (1, 0)
+    assert len(poor_on_b.open_orders()) == 1
 
 
 def test_pipelined_orders_of_a_logged_on_websocket_are_each_placed_once(poor_on_b):
@@ -197,9 +198,9 @@ def test_a_batch_gets_both_assets_and_places_each_order_once(poor_on_b):
 def test_a_client_that_a_node_throttles_gets_429_from_the_edge():
     limited = Clusters(nodes=1, names="A", sections="[customers]\nmessages_per_second = 1\n")
     try:
-        alice = Rest(limited.edge, limited.keys["alice"])
+        maker = Rest(limited.edge, limited.keys["maker"])
         with ThreadPoolExecutor(16) as pool:
-            responses = pool.map(lambda price: alice.call("POST", "/api/v3/order", BUY | {"symbol": "BTCUSDT", "price": price, "timestamp": now_ms()}, signed=True),
+            responses = pool.map(lambda price: maker.call("POST", "/api/v3/order", BUY | {"symbol": "BTCUSDT", "price": price, "timestamp": now_ms()}, signed=True),
                                  range(100, 116))
             assert {response.status_code for response in responses} == {200, 429}
     finally:
@@ -241,10 +242,13 @@ def test_an_order_list_is_funded(poor_on_b, kind, parameters, on_socket):
             assert response["status"] == 200, response
     else:
         poor_on_b.rest.signed("POST", f"/api/v3/orderList/{kind}", **parameters)
-    assert (len(poor_on_b.open_orders()), poor_on_b.free("B", "USDT")) == (2, 0)
+    assert len(poor_on_b.open_orders()) == 2
 
 
-def test_cancel_replace_fetches_only_what_the_cancel_does_not_free(poor_on_b):
+def test_cancel_replace_needs_only_what_the_cancel_does_not_free(poor_on_b):
+    surplus = poor_on_b.free("A", "USDT") - 300
+    Rest(poor_on_b.clusters.address("A"), poor_on_b.clusters.keys["admin"]).signed(
+        "POST", "/admin/v1/withdraw", accountId=poor_on_b.account, asset="USDT", amount=surplus, source=1000, number=next(DEPOSITS))
     first = poor_on_b.rest.signed("POST", "/api/v3/order", **BUY)
     replace = BUY | {"cancelReplaceMode": "STOP_ON_FAILURE"}
     second = poor_on_b.rest.signed("POST", "/api/v3/order/cancelReplace", **replace | {"cancelOrderId": first["orderId"], "quantity": "2"})

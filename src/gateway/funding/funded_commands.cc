@@ -155,9 +155,9 @@ void FundedCommands::BeginWait(const std::shared_ptr<Waiter>& waiter) {
   } else if (waiter->IsRepeat()) {
     waiter->original = FindOriginal(*waiter);
     waiter->must_give_up |= waiter->original.expired();
-  } else if (ReadMessageHeader(waiter->command).template_id !=
-             sbe::CancelReplace::sbeTemplateId()) {
-    // Without funds to come, only a CancelReplace has something left to do.
+  } else if (ReadMessageHeader(waiter->command).template_id == sbe::NewOrder::sbeTemplateId()) {
+    // Other commands get a last attempt: a CancelReplace still cancels, and a list or an amendment
+    // may lack only the reserve for its legs.
     waiter->must_give_up =
         waiter->funds.Check(parts_.clock.WallNs()) == FundsWait::Progress::kFailed;
   }

@@ -13,6 +13,7 @@ namespace lockstep {
 bool MayLackFunds(std::span<const std::byte> command) {
   switch (ReadMessageHeader(command).template_id) {
     case sbe::NewOrder::sbeTemplateId():
+    case sbe::AmendOrder::sbeTemplateId():
     case sbe::ReplaceOrder::sbeTemplateId():
     case sbe::CancelReplace::sbeTemplateId():
     case sbe::PlaceOrderList::sbeTemplateId():

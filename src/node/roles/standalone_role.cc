@@ -144,6 +144,7 @@ class StandaloneRole final : public NodeRole {
     status.takes_commands = true;
     status.committed = status.applied = parts().driver.applied_position();
     status.digest = parts().driver.digest();
+    status.rules = parts().driver.rules();
     status.wall_ns = MachineNsOf(parts().clock);
     parts().timeline.AddTo(status);
     return ToJson(status);

@@ -17,6 +17,7 @@
 #include "apps/deploy/layout/host_bundle.h"
 #include "apps/deploy/layout/layout.h"
 #include "apps/deploy/layout/layout_file.h"
+#include "apps/deploy/layout/node_settings.h"
 #include "base/os/plain_text.h"
 #include "base/status.h"
 #include "client/routing/partition_map.h"
@@ -170,6 +171,22 @@ TEST_F(ChangePlanTest, AnEdgeKeepsItsPartialResponsesUntilTheLayoutSaysOtherwise
     exchange_.SettleDefaults(applied_, wanted);
     EXPECT_EQ(PlanChange({wanted, applied_, exchange_}, live_).value().empty(), !is_asked_for);
   }
+}
+
+TEST_F(ChangePlanTest, NodesThatWereSetUpWithoutTheNewLimitsDoNotGetThem) {
+  Apply(SIZE_MAX);
+  Layout older = applied_;
+  older.has_limits_of_rules_10 = false;
+  for (const PlannedHost& host : older.hosts) {
+    auto& files = exchange_.bundles.at(host.name).files;
+    if (const auto settings = files.find(kBundledSettings); settings != files.end()) {
+      settings->second = NodeSettingsText(older, host);
+    }
+  }
+  Layout wanted = Parse(text_).value();
+  exchange_.SettleDefaults(applied_, wanted);
+  EXPECT_THAT(NodeSettingsText(wanted, wanted.hosts.front()),
+              testing::Not(HasSubstr("free_commands_per_day")));
 }
 
 TEST_F(ChangePlanTest, TheCoordinatorsRelayBeforeAnyNodeSeparatesDuties) {

@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "apps/deploy/layout/host_bundle.h"
+#include "apps/deploy/layout/node_settings.h"
 #include "auth/crypto/private_file.h"
 #include "base/os/plain_text.h"
 #include "base/os/posix_file.h"
@@ -42,7 +43,12 @@ void ExchangeDirectory::SettleDefaults(Layout& applied, Layout& wanted) {
     const auto unit = host.second.files.find("unit-edge.conf");
     return unit != host.second.files.end() && !unit->second.contains("--whole-responses");
   });
+  const bool has_limits = std::ranges::any_of(bundles, [](const auto& host) {
+    const auto settings = host.second.files.find(kBundledSettings);
+    return settings != host.second.files.end() && HasLimitsOfRules10(settings->second);
+  });
   for (Layout* const layout : {&applied, &wanted}) {
+    layout->has_limits_of_rules_10 = has_limits || !applied.is_strict;
     layout->whole_responses =
         layout->whole_responses.value_or(layout->is_strict && !has_partial_edge);
     layout->separate_duties = layout->separate_duties.value_or(layout->is_strict && nodes_separate);

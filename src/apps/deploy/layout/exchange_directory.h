@@ -54,7 +54,8 @@ struct ExchangeDirectory {
                                                  std::int64_t generation) const;
   // During a rotation, only some hosts have them.
   [[nodiscard]] BackupKeys NewestBackupKeys() const;
-  // A layout that does not mention separate duties or whole responses gets what the hosts have. If
+  // A layout that does not mention separate duties or whole responses gets what the hosts have, and
+  // no layout gains limits. If
   // `wanted` changes the Coordinators' roles, their key becomes outdated, so that it is replaced before
   // any node restarts.
   void SettleDefaults(Layout& applied, Layout& wanted);

@@ -119,6 +119,7 @@ struct Layout {
   // Nullopt: the file does not say. A new exchange then goes by is_strict, and an old one stays as it is.
   std::optional<bool> separate_duties;
   std::optional<bool> whole_responses;  // likewise
+  bool has_limits_of_rules_10 = true;   // false: the hosts were set up without them, and stay so
   bool encrypts_backups = true;
   std::vector<std::string> internal_addresses;  // besides the loopback addresses
   std::vector<std::string> trusted_proxies;     // besides the edges and Coordinators

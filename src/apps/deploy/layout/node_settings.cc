@@ -66,15 +66,13 @@ finance_collects_alone = false
 [customers]
 {}orders_per_10_seconds = 5000
 orders_per_day = 5000000
-free_commands_per_day = 200000
 messages_per_second = 1000
 overhead_per_second = 500
 sessions = 64
 unread_mib = 96
 disk_reserve_mib = 1024
 share_market_streams = true
-max_position_per_cluster = false
-
+{}
 [timelines]
 close_markets = true
 detect_copies = true
@@ -88,7 +86,10 @@ keep_mib = 1024
                      layout.SeparatesDuties()
                          ? "separate_duties = true\nsecond_operator_above = \"USDT=10000\"\n"
                          : "",
-                     layout.SeparatesDuties() ? "trade_moves_funds = false\n" : "");
+                     layout.SeparatesDuties() ? "trade_moves_funds = false\n" : "",
+                     layout.has_limits_of_rules_10
+                         ? "free_commands_per_day = 200000\nmax_position_per_cluster = false\n"
+                         : "");
 }
 
 std::string GeneratedSettings(const Layout& layout, const PlannedHost& own) {
@@ -198,6 +199,11 @@ Status CheckSettingValues(const Layout& layout, const std::string& cluster,
                    }
                  });
   return {StatusCode::kInvalidArgument, where + why};
+}
+
+bool HasLimitsOfRules10(std::string_view text) {
+  return text.contains("\nfree_commands_per_day =") &&
+         text.contains("\nmax_position_per_cluster =");
 }
 
 Result<toml::table> EditedSettings(const std::string& text, const std::string& expected) {

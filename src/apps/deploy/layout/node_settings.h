@@ -4,6 +4,7 @@
 #include <toml++/toml.h>
 
 #include <string>
+#include <string_view>
 
 #include "apps/deploy/layout/layout.h"
 #include "base/status.h"
@@ -16,6 +17,9 @@ namespace lockstep::setup {
 [[nodiscard]] Status CheckSettingNames(const toml::node& settings);
 [[nodiscard]] Status CheckSettingValues(const Layout& layout, const std::string& cluster,
                                         const toml::node& settings);
+
+// Whether a node's settings name both of the customers' limits that Layout may leave out.
+[[nodiscard]] bool HasLimitsOfRules10(std::string_view text);
 
 // The settings in `text` that `expected` lacks or has otherwise, except those that a layout decides.
 // kInvalidArgument: `text` is not TOML.

@@ -113,7 +113,8 @@ Result<std::string> DescribeBundles(const BundlesByHost& bundles) {
     const std::string text = fmt::format(
         "{}\n[[clusters]]\nname = \"{}\"\n{}{}", ExchangeLines(first, node),
         ClusterNameIn(settings), hosts, store.empty() ? "" : "offsite_store = \"" + store + "\"\n");
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto layout, ParseLayout(toml::parse(text)));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto layout, ParseLayout(toml::parse(text)));
+    layout.has_limits_of_rules_10 = HasLimitsOfRules10(settings);
     LOCKSTEP_ASSIGN_OR_RETURN(const auto edits, SettingsLines(layout, bundles));
     return text + edits;
   } catch (const toml::parse_error& wrong) {
