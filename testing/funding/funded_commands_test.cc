@@ -213,6 +213,20 @@ TEST_F(FundedCommandsTest, WithoutFundsTheVerdictIsThatOfASingleCluster) {
   EXPECT_EQ(Settle(), "4:INSUFFICIENT_BALANCE");
 }
 
+TEST_F(FundedCommandsTest, AListThatLacksOnlyItsLegsReserveIsPlaced) {
+  Apply(CommandFromText("activate_rules rules=10 known_by_all=10").value());
+  Apply(CommandFromText("deposit target=1 asset=2 source=2 number=1 amount=1000").value());
+  const std::string list =
+      "place_list symbol=1 working_side=buy working_type=limit working_price=100 working_qty=1 "
+      "working_tif=gtc first_side=sell first_type=limit first_price=110 first_qty=5 first_tif=gtc";
+  Send(list + " request=1");
+  EXPECT_EQ(Settle(), "");
+  Fetch(false);
+  EXPECT_TRUE(Settle().contains("1:NEW"));
+  Send(list + " request=2");  // the search that has just failed counts for this one too
+  EXPECT_TRUE(Settle().contains("2:NEW"));
+}
+
 TEST(SupersedingTest, OnlyACommandThatMayConcernTheSameOrderSupersedes) {
   const auto supersedes = [](const std::string& later, const std::string& earlier) {
     return Supersedes(CommandFromText(later).value(), CommandFromText(earlier).value());
