@@ -1232,7 +1232,7 @@
     <field name="amount" id="2" type="int64"/>
     <field name="asset" id="3" type="uint32"/>
     <field name="mayBeLess" id="4" type="uint8" description="1: transfer the whole free balance if it is less than the amount. Since rules 9, 2: the same, plus half of the free balance that would remain"/>
-    <field name="reserved8" id="5" type="uint8" description="Since rules 9, 1 marks an operator's transfer, which passes while money waits"/>
+    <field name="reserved8" id="5" type="uint8" description="Since rules 9, 1 marks an operator's transfer, which passes while money waits. Since rules 10, 2 marks a transfer that funds a waiting command"/>
     <field name="reserved16" id="6" type="uint16"/>
     <data name="target" id="7" type="varString" description="Name of the other cluster"/>
   </sbe:message>

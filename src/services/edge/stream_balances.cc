@@ -47,7 +47,7 @@ std::optional<BalanceEvent> ReadBalanceEvent(const std::string& cluster, std::st
   crossings.Take("account", event.account);
   crossings.Take("sequence", event.sequence);
   crossings.Take("migrations", event.migrations);
-  crossings.Take("hasTransfer", event.has_transfer);
+  crossings.Take("needsRead", event.needs_read);
   AddBalances(FindJsonMember(*fields, "B"), kMembers, event.balances);
   return event;
 }
@@ -83,7 +83,7 @@ bool StreamBalances::Follow(const BalanceEvent& event) {
   if (event.sequence <= wallet.sequence) {
     return true;  // the read has overtaken it
   }
-  if (event.has_transfer || event.migrations != wallet.migrations) {
+  if (event.needs_read || event.migrations != wallet.migrations) {
     return false;
   }
   wallet.sequence = event.sequence;

@@ -34,7 +34,7 @@ struct BalanceEvent {
   std::uint64_t account = 0;
   std::uint64_t sequence = 0;
   std::uint64_t migrations = 0;
-  bool has_transfer = false;
+  bool needs_read = false;  // it involves a transfer, or counts locks that have migrated away
   std::int64_t event_time = 0;
   std::int64_t update_time = 0;
   BalanceSums balances = {};

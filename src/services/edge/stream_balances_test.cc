@@ -74,7 +74,7 @@ TEST_F(StreamBalancesTest, OneReadServesTheEventsThatFollow) {
 TEST_F(StreamBalancesTest, ATransferOrAMigrationNeedsAnotherRead) {
   Event("A", 100, 0, 1);
   EndRead({Holds("A", 100, 0, 1), Holds("B", 0, 0, 0)});
-  Event("B", 30, 0, 1, R"(,"hasTransfer":true)");
+  Event("B", 30, 0, 1, R"(,"needsRead":true)");
   EndRead({Holds("A", 70, 0, 2), Holds("B", 30, 0, 1)});
   Event("B", 30, 50, 2, R"(,"migrations":10)");
   EXPECT_NE(reading_, nullptr);

@@ -53,6 +53,7 @@ void MigrationRecords::OnMoveReport(std::span<const std::byte> report) {
 void MigrationRecords::Set(SymbolId symbol, const Record& record) {
   Record& known = records_[symbol];
   version_ += StepsOf(record) - StepsOf(known);
+  dropping_ += static_cast<int>(record.IsDropping()) - static_cast<int>(known.IsDropping());
   known = record;
   if (record.role == Role::FROZEN || (record.role == Role::OPEN && record.is_unfinished)) {
     crossing_.insert(symbol);

@@ -26,6 +26,8 @@ class MigrationRecords {
 
   // See Crossings::migrations.
   [[nodiscard]] std::uint64_t version() const { return version_; }
+  // Whether a symbol that has left still has orders here. Events then count those orders' locks.
+  [[nodiscard]] bool has_orders_to_drop() const { return dropping_ != 0; }
 
   // The crossings for a read of orders, and for the response to EngineQueries::QueryWallet.
   [[nodiscard]] Crossings Report(const ReferenceData& reference, const PartitionView* partition);
@@ -39,7 +41,7 @@ class MigrationRecords {
     // AWAY: orders remain to be removed. OPEN: the map has not shown the end of the migration.
     bool is_unfinished = false;
 
-    friend bool operator==(const Record&, const Record&) = default;
+    [[nodiscard]] bool IsDropping() const { return role == sbe::SymbolRole::AWAY && is_unfinished; }
   };
 
   void Set(SymbolId symbol, const Record& record);
@@ -47,6 +49,7 @@ class MigrationRecords {
   std::map<SymbolId, Record> records_;
   std::set<SymbolId> crossing_;  // frozen, or open and unfinished
   std::uint64_t version_ = 0;
+  int dropping_ = 0;
 };
 
 }  // namespace lockstep

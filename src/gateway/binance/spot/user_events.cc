@@ -148,7 +148,8 @@ void SpotEventWriter::Flush(UserStream& stream) {
       json.Field("account", stream.identity().account.value());
       json.Field("sequence", sequence_);
       json.Field("migrations", state_.migrations.version());
-      json.Field("hasTransfer", std::exchange(has_transfer_, false));
+      json.Field("needsRead",
+                 std::exchange(has_transfer_, false) || state_.migrations.has_orders_to_drop());
       json.EndObject();
     }
     json.Field("e", "outboundAccountPosition");
