@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <memory>
 #include <random>
+#include <sstream>
 #include <string>
 #include <thread>
 #include <vector>
@@ -207,6 +208,31 @@ TEST_P(FailedCallTest, NothingIsAcceptedAfterTheFailure) {
   ASSERT_TRUE(recovered.ok()) << recovered.message();
   EXPECT_GE(state.count(), acknowledged);
   EXPECT_LE(state.count(), acknowledged + 1);
+}
+
+// A sync of pages that an earlier sync has failed to write succeeds, and writes nothing.
+TEST_F(JournalFailureTest, AStartWritesTheFramesOfAFailedSyncAgain) {
+  if (!CanTrace(directory_.path())) {
+    GTEST_SKIP() << kCannotTrace;
+  }
+  const auto run = [&](const std::string& options) {
+    const ChildProcess child = RunDisabledTest(
+        "JournalChild.DISABLED_CommitUntilItFails", kDirectoryVariable, directory_.path(),
+        {"strace", "-E", kNoLeakCheck, "-f", "-qq", "-s0", "-o", "/dev/stdout", "-P",
+         SegmentPath(0), "-e", "trace=pwrite64,fdatasync", "-e", options});
+    std::istringstream output(OutputToEnd(child));
+    std::vector<std::string> writes;  // each with its length and offset
+    for (std::string line; std::getline(output, line);) {
+      if (line.contains("pwrite64(")) {
+        writes.push_back(line.substr(line.find(',')));
+      }
+    }
+    return writes;
+  };
+  const std::vector<std::string> failed = run("inject=fdatasync:error=EIO:when=8+");
+  const std::vector<std::string> restarted = run("inject=fdatasync:error=EIO:when=2+");
+  ASSERT_FALSE(failed.empty() || restarted.empty());
+  EXPECT_EQ(restarted.front(), failed.back());
 }
 
 INSTANTIATE_TEST_SUITE_P(Calls, FailedCallTest, testing::Values("fdatasync", "pwrite64"));

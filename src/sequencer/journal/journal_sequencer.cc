@@ -146,7 +146,9 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
   LOCKSTEP_RETURN_IF_ERROR(CheckNoLaterRun(fatal_entry_, segments, recovery_.snapshot_position));
   Status status = Status::Ok();
   std::int64_t applied = recovery_.snapshot_position;
+  std::int64_t durable = recovery_.snapshot_position;
   auto end = ReadLog(segments, recovery_.snapshot_position, [&](const FrameView& frame) {
+    durable = frame.header.durable_start;
     if (frame.header.kind != FrameKind::kEntry || !status.ok()) {
       return;
     }
@@ -169,10 +171,11 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
   // The last entry may be a skipped one, whose position neither the state nor history reaches.
   end->entry_position = applied;
   recovery_.replayed_entries = end->entries;
-  return OpenLog(segments, *end);
+  return OpenLog(segments, *end, durable);
 }
 
-Status JournalSequencer::OpenLog(std::vector<Segment>& segments, const LogEnd& end) {
+Status JournalSequencer::OpenLog(std::vector<Segment>& segments, const LogEnd& end,
+                                 std::int64_t durable) {
   Segment& last = segments[end.segment];
   if (end.torn_end != end.position) {
     options_.warn(last.path + ": offset " + std::to_string(end.position - last.base) + ": " +
@@ -180,7 +183,7 @@ Status JournalSequencer::OpenLog(std::vector<Segment>& segments, const LogEnd& e
                   std::to_string(end.torn_end - end.position) +
                   " bytes, never acknowledged, is cut off");
   }
-  LOCKSTEP_RETURN_IF_ERROR(CutTail(segments, end));
+  LOCKSTEP_RETURN_IF_ERROR(CutTail(segments, end, durable));
   LOCKSTEP_ASSIGN_OR_RETURN(last.file, OpenFile(last.path, O_RDWR));
   if (end.segment + 1 < end.keep_segments) {
     Segment& spare = segments[end.segment + 1];

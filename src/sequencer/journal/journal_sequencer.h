@@ -87,7 +87,8 @@ class JournalSequencer final : public Sequencer {
   [[nodiscard]] Status LockDirectory();
   [[nodiscard]] Status LoadSnapshot(StateMachine& state);
   [[nodiscard]] Status ReplayLog(StateMachine& state);
-  [[nodiscard]] Status OpenLog(std::vector<Segment>& segments, const LogEnd& end);
+  [[nodiscard]] Status OpenLog(std::vector<Segment>& segments, const LogEnd& end,
+                               std::int64_t durable);
   // The log's DurabilityGate, for a committed position. Runs on the snapshot keeper's thread.
   [[nodiscard]] Result<bool> MakeDurable(std::int64_t position);
 

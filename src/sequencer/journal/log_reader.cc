@@ -166,6 +166,22 @@ Result<LogEnd> Reader::Run() {
   return std::move(end_);
 }
 
+// After a failed sync, Linux marks the pages clean although the disk lacks them. They can be read, but
+// no later sync writes them unless they are written again.
+Status WriteAgain(const Segment& segment, std::int64_t from, std::int64_t to) {
+  constexpr std::int64_t kPieceBytes = 1 << 20;
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(segment.path, O_RDWR));
+  std::vector<std::byte> piece;
+  for (; from < to; from += kPieceBytes) {
+    piece.resize(static_cast<std::size_t>(std::min(kPieceBytes, to - from)));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes,
+                              ReadAt(file.get(), segment.path, piece, from - segment.base));
+    LOCKSTEP_RETURN_IF_ERROR(
+        WriteAt(file.get(), segment.path, std::span(piece).first(bytes), from - segment.base));
+  }
+  return Status::Ok();
+}
+
 Status ZeroRange(const Segment& segment, std::int64_t from, std::int64_t to) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(segment.path, O_RDWR));
   // Write front to back: if this is interrupted, the rest is still a torn tail.
@@ -215,7 +231,7 @@ Status ReadCommittedEntries(const std::vector<Segment>& segments, std::int64_t f
   return Status::Ok();
 }
 
-Status CutTail(const std::vector<Segment>& segments, const LogEnd& end) {
+Status CutTail(const std::vector<Segment>& segments, const LogEnd& end, std::int64_t durable) {
   // Remove the last segment first, so that no segment in the middle is ever missing.
   for (std::size_t i = segments.size(); i-- > end.keep_segments;) {
     LOCKSTEP_RETURN_IF_ERROR(RemoveFile(segments[i].path));
@@ -224,6 +240,8 @@ Status CutTail(const std::vector<Segment>& segments, const LogEnd& end) {
   // the page cache. Its last write may also have completed the previous segment, so sync both.
   for (std::size_t i = end.segment == 0 ? 0 : end.segment - 1; i <= end.segment; ++i) {
     const std::int64_t from = i == end.segment ? end.position : segments[i].End();
+    LOCKSTEP_RETURN_IF_ERROR(
+        WriteAgain(segments[i], std::max(durable, segments[i].FirstFrame()), from));
     LOCKSTEP_RETURN_IF_ERROR(ZeroRange(segments[i], from, i == end.segment ? end.torn_end : from));
   }
   return Status::Ok();

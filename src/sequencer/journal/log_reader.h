@@ -53,7 +53,7 @@ Status ReadCommittedEntries(const std::vector<Segment>& segments, std::int64_t f
                             std::int64_t until, const FrameVisitor& visit);
 
 // Truncates the log at the end that ReadLog found: overwrites the torn tail with zeros, removes
-// damaged segments after it, and syncs.
-Status CutTail(const std::vector<Segment>& segments, const LogEnd& end);
+// damaged segments after it, and syncs. `durable`: the last frame's durable_start.
+Status CutTail(const std::vector<Segment>& segments, const LogEnd& end, std::int64_t durable);
 
 }  // namespace lockstep
