@@ -90,6 +90,12 @@ class FaultyHandler(http.server.BaseHTTPRequestHandler):
         if isinstance(fault, int):
             self.respond(fault, b"<Error><Code>Planted</Code></Error>")
             return
+        if fault == "not implemented":
+            self.respond(400, b"<Error><Code>NotImplemented</Code></Error>")
+            return
+        if fault == "silence":
+            self.rfile.read(1)  # until the client gives up
+            return
         sent = {"cut upload": body[:len(body) // 2], "garbled upload": body[::-1]}.get(fault, body)
         target = http.client.HTTPConnection("127.0.0.1", self.server.target_port, timeout=TIMEOUT_S)
         try:

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <expected>
+#include <iterator>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -30,6 +31,9 @@ constexpr auto kS3FirstBackoff = std::chrono::milliseconds(100);
 constexpr int kS3MaxDoublings = 5;
 constexpr long kS3ConnectSeconds = 10;
 constexpr long kS3StallSeconds = 30;
+// Amazon advises a retry of a small request after 2 s, and another after 4 s. Payments wait for these.
+constexpr std::size_t kS3SmallBytes = std::size_t{512} << 10U;
+constexpr std::array<long, 2> kS3SmallPutSeconds = {2, 4};
 // Far more than any object that a backup writes.
 constexpr std::size_t kS3MaxResponseBytes = std::size_t{256} << 20U;
 
@@ -79,7 +83,7 @@ class S3Store final : public ObjectStore {
     S3Message upload = Upload(key, bytes);
     upload.headers["if-none-match"] = "*";
     const S3Response response = Send(upload);
-    if (response.status != 501) {
+    if (response.status != 501 && response.code != "NotImplemented") {
       return response.status == 412 ? Status::Ok() : response.outcome;
     }
     // The server has no conditional writes.
@@ -157,7 +161,10 @@ class S3Store final : public ObjectStore {
   // A wrong address still fails quickly, because patience begins with the first success.
   S3Response Send(const S3Message& request) {
     for (int attempt = 0;; ++attempt) {
-      S3Response response = SendOnce(request);
+      const bool is_quick = request.method == "PUT" && request.body.size() < kS3SmallBytes &&
+                            attempt < std::ssize(kS3SmallPutSeconds);
+      S3Response response =
+          SendOnce(request, is_quick ? kS3SmallPutSeconds[static_cast<std::size_t>(attempt)] : 0);
       if (response.outcome.ok() && access_.is_patient) {
         attempts_ = kS3PatientAttempts;
       }
@@ -168,10 +175,11 @@ class S3Store final : public ObjectStore {
     }
   }
 
-  S3Response SendOnce(const S3Message& request) {
+  // A `timeout_s` of 0 lets the request last while it makes progress.
+  S3Response SendOnce(const S3Message& request, long timeout_s) {
     S3Response response;
     std::string problem;
-    if (const CURLcode result = Perform(request, response); result != CURLE_OK) {
+    if (const CURLcode result = Perform(request, timeout_s, response); result != CURLE_OK) {
       response.status = 0;
       problem = curl_easy_strerror(result);
     } else if (response.status / 100 != 2) {
@@ -192,7 +200,7 @@ class S3Store final : public ObjectStore {
     return response;
   }
 
-  CURLcode Perform(const S3Message& request, S3Response& response) {
+  CURLcode Perform(const S3Message& request, long timeout_s, S3Response& response) {
     S3Settings current = ReadS3Settings(access_.location, access_.s3_settings).value_or(settings_);
     current.origin = settings_.origin;
     const std::unique_ptr<curl_slist, void (*)(curl_slist*)> headers(
@@ -208,6 +216,7 @@ class S3Store final : public ObjectStore {
     set(CURLOPT_HTTPHEADER, headers.get());
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_CONNECTTIMEOUT, kS3ConnectSeconds);
+    set(CURLOPT_TIMEOUT, timeout_s);
     set(CURLOPT_LOW_SPEED_LIMIT, 1L);
     set(CURLOPT_LOW_SPEED_TIME, kS3StallSeconds);
     set(CURLOPT_WRITEFUNCTION, &AppendS3Body);
