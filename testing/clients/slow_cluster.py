@@ -18,6 +18,7 @@ class SlowCluster(Cluster):
 
     def start(self, member):
         self.nodes[member] = launch(self.data / f"node{member}.log", "env", f"LD_PRELOAD={self.library}", f"LOCKSTEP_TEST_DISK_HOLD={self.data}/hold{member}",
+                                    f"LOCKSTEP_TEST_DISK_FAIL={self.data}/fail{member}",
                                     self.programs[member], "node", "--dev", "--config", self.data / f"node{member}.toml")
 
     @contextlib.contextmanager

@@ -67,3 +67,15 @@ def test_a_leader_whose_disk_hangs_is_replaced(cluster):
         with cluster.session(cluster.await_leader()) as session:
             assert is_executed(session)
     wait_until(lambda: all(map(cluster.serves, MEMBERS)) and cluster.verify(), TIMEOUT_S)
+
+
+def test_a_node_whose_sync_fails_exits_and_records_again_after_a_restart(cluster):
+    leader = cluster.await_leader()
+    sick = (leader + 1) % 3
+    (cluster.data / f"fail{sick}").touch()
+    with cluster.session(leader) as session:
+        assert is_executed(session)
+    assert cluster.nodes[sick].wait(TIMEOUT_S) == 4
+    (cluster.data / f"fail{sick}").unlink()
+    cluster.start(sick)
+    wait_until(lambda: all(map(cluster.serves, MEMBERS)) and cluster.verify(), TIMEOUT_S)

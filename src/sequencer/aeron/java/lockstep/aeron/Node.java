@@ -196,8 +196,19 @@ final class Node {
         quietUntilNs.set(System.nanoTime() + TimeUnit.SECONDS.toNanos(10));
         text += " (reported at most every 10 s)";
       }
-      Natives.report(source + ": " + text, false);
+      final boolean hasStoppedRecording = source.equals("archive") && isDiskError(ex);
+      Natives.report(
+          source + ": " + text + (hasStoppedRecording ? ". The disk has failed" : ""),
+          hasStoppedRecording);
     };
+  }
+
+  /**
+   * After a failed write or sync, the archive never records again, and may not tell the consensus
+   * module. Subclasses of IOException stand for a missing file or a closed channel.
+   */
+  private static boolean isDiskError(final Throwable error) {
+    return error != null && (error.getClass() == IOException.class || isDiskError(error.getCause()));
   }
 
   private static void startDriver(final Settings settings) throws ReflectiveOperationException {
