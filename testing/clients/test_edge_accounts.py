@@ -248,7 +248,7 @@ def test_an_order_list_is_funded(poor_on_b, kind, parameters, on_socket):
 def test_cancel_replace_needs_only_what_the_cancel_does_not_free(poor_on_b):
     surplus = poor_on_b.free("A", "USDT") - 300
     Rest(poor_on_b.clusters.address("A"), poor_on_b.clusters.keys["admin"]).signed(
-        "POST", "/admin/v1/withdraw", accountId=poor_on_b.account, asset="USDT", amount=surplus, source=1000, number=next(DEPOSITS))
+        "POST", "/admin/v1/withdrawal", accountId=poor_on_b.account, asset="USDT", amount=surplus, source=1000, number=next(DEPOSITS))
     first = poor_on_b.rest.signed("POST", "/api/v3/order", **BUY)
     replace = BUY | {"cancelReplaceMode": "STOP_ON_FAILURE"}
     second = poor_on_b.rest.signed("POST", "/api/v3/order/cancelReplace", **replace | {"cancelOrderId": first["orderId"], "quantity": "2"})

@@ -153,7 +153,7 @@ def walk_contracts(call):
 
 def walk_transfers(call):
     call("POST", "transfer", accountId=7, asset="USDT", amount="5", to="B")
-    sent = call("GET", "transfers", cluster="B")
+    sent = call("GET", "transfers", cluster="B", awaitShortfalls=True)
     credited = call("POST", "transfers/in", source="C", settled=0, list=json.dumps(sent))  # as if they came from another cluster
     assert [one["state"] for one in credited["results"]] == ["CREDITED"]
     settled = call("POST", "transfers/end", target="B", credited="1", refused="2")

@@ -87,7 +87,7 @@ def test_every_other_command_is_refused(held):
     {"type": "LIMIT", "timeInForce": "IOC", "priceMatch": "OPPONENT"},
 ])
 def test_an_order_that_may_open_rest_or_follow_the_book_is_refused(held, order):
-    assert "has reset this login" in held.order(**order)["msg"]
+    assert "has reset or imported this login" in held.order(**order)["msg"]
 
 
 def test_a_position_closes_only_near_the_mark(held):

@@ -41,7 +41,7 @@ TEST(Continuity, RandomRuns) {
   for (const char* const event : {"spot order",
                                   "futures order",
                                   "cancel",
-                                  "funding by the edge",
+                                  "funded order",
                                   "transfer",
                                   "withdrawal",
                                   "cancelled withdrawal",

@@ -44,8 +44,8 @@ void ResponseChecker::OnResponse(const std::string& server, const HttpCall& call
   for (ClusterSites& cluster : world_.clusters) {
     if (cluster.host().name() == server) {
       FollowLoss(cluster, path, call);
-      if (result.body.starts_with(R"({"units")")) {
-        world_.report.Count("funding by the edge");
+      if (path == "/admin/v1/transfers/out" && result.body.contains(R"("state":"SENT")")) {
+        world_.report.Count("funded order");
         CheckRefusals(cluster, "/sapi/v1/asset/transfer", call);
       } else if (call.method != HttpMethod::kGet) {
         CheckRefusals(cluster, path, call);

@@ -16,12 +16,14 @@
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/permissions.h"
+#include "protocol/query_kind.h"
 #include "protocol/rules.h"
 #include "protocol/sessions.h"
 #include "protocol/text/order_limit_text.h"
@@ -112,6 +114,10 @@ SessionCommands::~SessionCommands() {
 
 void SessionCommands::OnQuery(std::span<std::byte> message) {
   HandleResendFlag(message);
+  // That query's rows are for an edge. To a client, it is an unknown kind.
+  if (auto query = Decode<sbe::Query>(message); QueryKind{query.kind()} == QueryKind::kWallet) {
+    query.kind(0);
+  }
   if (!session_.MayRead()) {
     session_.RejectMessage(message, Error::PERMISSION_DENIED, Session::kMayNotReadText);
   } else if (!session_.IsServedHere(message)) {
