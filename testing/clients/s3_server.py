@@ -90,7 +90,7 @@ class FaultyHandler(http.server.BaseHTTPRequestHandler):
         if isinstance(fault, int):
             self.respond(fault, b"<Error><Code>Planted</Code></Error>")
             return
-        if fault == "not implemented":
+        if fault == "no conditional writes":
             self.respond(400, b"<Error><Code>NotImplemented</Code></Error>")
             return
         if fault == "silence":

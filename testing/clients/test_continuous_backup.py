@@ -301,7 +301,7 @@ def test_s3_rejections_are_reported(s3, tmp_path):
 
 def test_s3_backup_survives_errors_and_cut_transfers(cluster, s3, proxy, tmp_path):
     store = Store(f"s3://{BUCKET}/site/a", tmp_path, s3.environment(proxy.server_port))
-    proxy.plan["PUT", "store.json"] = ["not implemented", "lost response"]
+    proxy.plan["PUT", "store.json"] = ["no conditional writes", "lost response"]
     proxy.plan["PUT", "/log/"] = [503, "cut upload", None, "garbled upload", None, "lost response", None, "stored but denied", None, 500, None, "silence"]
     proxy.plan["PUT", "/bases/"] = ["cut upload", None, "garbled upload", None, 403]
     with store.backup(cluster) as process:
