@@ -19,6 +19,7 @@ GUARANTEES = {
         "test_cancel_on_disconnect.py test_a_failover_cancels_and_a_connection_to_a_follower_protects_later_orders",
         "test_countdown.py test_a_countdown_survives_a_failover",
         "test_fix_failover.py test_a_migration_cancels_orders_under_cancel_on_disconnect"],
+    "Several clusters look like one exchange": ["test_one_exchange.py test_bots_cannot_tell_an_edge_from_a_standalone_exchange"],
     "Accounting is exact": [
         "test_ledger.py test_the_books_of_both_clusters_agree_after_a_migration",
         "test_custody_faults.py test_the_books_agree_and_nothing_is_paid_twice"],
