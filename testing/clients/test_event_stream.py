@@ -150,7 +150,10 @@ def test_after_a_lost_tail_the_reader_learns_the_fork(sites):
     old = sites.members[sites.await_leader()]
     events, beyond = read_events(old, keys, before)
     assert trade_ids(events) == [lost]
-    assert request_page(sites.standby_address, keys, beyond).status_code == 503
+    # Pages are empty while the node looks for the cursor's place.
+    while (response := request_page(sites.standby_address, keys, beyond)).ok:
+        assert response.headers["X-Lockstep-Next"] == beyond and b'isCaughtUp":true' not in response.content
+    assert response.status_code == 503
 
     sites.kill_standby()
     report = promote(sites.standby_config)
