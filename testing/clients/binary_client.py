@@ -110,3 +110,12 @@ class BinaryClient:
 
     def until_closed(self):
         return list(iter(self.receive, None))
+
+
+def fill_log(address, keys, kib):
+    """Sends orders that do not compress, and that the engine rejects. The node needs `overhead_per_second = 0`."""
+    with BinaryClient(address, keys) as client:
+        for _ in range(kib // 8):
+            orders = [COMMANDS["NewOrder"].encode(**{name: int.from_bytes(os.urandom(8)) for name in ("price", "quantity", "quoteQuantity")}) for _ in range(200)]
+            client.socket.sendall(b"".join(orders[:-1]))
+            client.ask(orders[-1])

@@ -342,7 +342,7 @@ void ClusterNode::Watch() {
   recovery_.Step(others, RequireLeader().ok());
   history_watch_.Step(AsNewcomer(), others);
   rules_.Step(others, RequireLeader().ok());
-  purger_.Step();
+  purger_.Step(parts_.driver.rules());
   backup_.RemoveIfAbandoned();
 }
 

@@ -12,6 +12,7 @@
 #include "sequencer/members/purge_rule.h"
 
 namespace lockstep {
+constexpr std::uint32_t kRulesOfDroppedTerms = 10;
 
 Status LogPurger::Request(std::int64_t position) {
   const std::int64_t needed = parts_.sequencer.older_snapshot_position();
@@ -30,7 +31,7 @@ Status LogPurger::Request(std::int64_t position) {
   return Status::Ok();
 }
 
-void LogPurger::Step() {
+void LogPurger::Step(std::uint32_t rules) {
   if (const std::int64_t snapshot = parts_.sequencer.snapshot_position();
       std::exchange(kept_for_snapshot_, snapshot) != snapshot) {
     kept_from_ =
@@ -42,6 +43,22 @@ void LogPurger::Step() {
     requested_.compare_exchange_strong(position, 0);
   }
   PurgeIfDue();
+  ForgetOldSnapshots(rules);
+}
+
+void LogPurger::ForgetOldSnapshots(std::uint32_t rules) {
+  const std::int64_t older = parts_.sequencer.older_snapshot_position();
+  if (older <= forgotten_before_ || parts_.sequencer.role() == Role::kCandidate) {
+    return;
+  }
+  const Status forgotten = parts_.sequencer.ForgetOldSnapshots(rules >= kRulesOfDroppedTerms);
+  if (forgotten.code() == StatusCode::kUnavailable) {
+    return;
+  }
+  forgotten_before_ = older;
+  if (!forgotten.ok()) {
+    LogWarning("cluster", "{}", forgotten.message());
+  }
 }
 
 void LogPurger::PurgeIfDue() {

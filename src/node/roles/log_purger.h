@@ -30,9 +30,10 @@ class LogPurger {
   // Schedules a purge. kInvalidArgument: a restart needs the log before `position`.
   [[nodiscard]] Status Request(std::int64_t position);
   // Call a few times a second.
-  void Step();
+  void Step(std::uint32_t rules);
 
  private:
+  void ForgetOldSnapshots(std::uint32_t rules);
   void PurgeIfDue();
   // Returns false if the purge cannot run now and must be retried.
   bool Purge(std::int64_t position);
@@ -43,6 +44,7 @@ class LogPurger {
   std::int64_t kept_from_ = 0;
   std::int64_t kept_for_snapshot_ = -1;
   std::int64_t purged_for_ = 0;  // log position of the last purge
+  std::int64_t forgotten_before_ = 0;
 };
 
 }  // namespace lockstep

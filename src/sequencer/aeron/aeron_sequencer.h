@@ -109,6 +109,9 @@ class AeronSequencer final : public Sequencer {
   // Removes this node's log before `position`, which must not be after older_snapshot_position().
   // kUnavailable: the log is being copied; try again later.
   [[nodiscard]] Status PurgeLog(std::int64_t position);
+  // Removes the records of snapshots before older_snapshot_position(), and with `drops_terms` those
+  // of terms whose log is purged. kUnavailable: the log is being copied; try again later.
+  [[nodiscard]] Status ForgetOldSnapshots(bool drops_terms);
   // The start of this node's recorded log; -1: unknown. FindLogStart updates it, except while the
   // log is being copied.
   [[nodiscard]] std::int64_t log_start() const { return log_start_.load(); }

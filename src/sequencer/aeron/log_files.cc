@@ -1,4 +1,4 @@
-// Operator functions for the log of a running node: purge and copy.
+// Purges and copies the log of a running node.
 #include <algorithm>
 #include <cstdint>
 #include <expected>
@@ -28,6 +28,14 @@ Status AeronSequencer::PurgeLog(std::int64_t position) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto start, AeronNode::Purge(position));
   log_start_.store(start);
   return Status::Ok();
+}
+
+Status AeronSequencer::ForgetOldSnapshots(bool drops_terms) {
+  const std::unique_lock lock(log_files_mutex_, std::try_to_lock);
+  if (!lock.owns_lock()) {
+    return {StatusCode::kUnavailable, "the log is being copied"};
+  }
+  return AeronNode::Forget(older_snapshot_position(), drops_terms);
 }
 
 void AeronSequencer::FindLogStart() {

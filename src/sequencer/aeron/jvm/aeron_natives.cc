@@ -38,6 +38,7 @@ struct NodeMethods {
   jmethodID record_own_snapshot = nullptr;
   jmethodID abandon_own_snapshot = nullptr;
   jmethodID purge = nullptr;
+  jmethodID forget = nullptr;
   jmethodID copy_log = nullptr;
   jmethodID leave = nullptr;
   jmethodID stop = nullptr;
@@ -167,6 +168,7 @@ Status FindNode(JNIEnv* env) {
   methods.record_own_snapshot = find("recordOwnSnapshot", "()V");
   methods.abandon_own_snapshot = find("abandonOwnSnapshot", "()V");
   methods.purge = find("purge", "(J)J");
+  methods.forget = find("forget", "(JZ)V");
   methods.copy_log = find("copyLog", "(Ljava/lang/String;JJ)J");
   methods.leave = find("leave", "()V");
   methods.stop = find("stop", "(J)V");
@@ -293,6 +295,16 @@ Result<std::int64_t> AeronNode::Purge(std::int64_t position) {
     return Error(StatusCode::kIoError, "the log was not purged: " + thrown);
   }
   return log_base + start;
+}
+
+Status AeronNode::Forget(std::int64_t position, bool drops_terms) {
+  JNIEnv* env = JavaMachine::Env();
+  env->CallStaticVoidMethod(methods.node, methods.forget, static_cast<jlong>(position - log_base),
+                            static_cast<jboolean>(drops_terms));
+  if (const std::string thrown = JavaMachine::TakeException(env); !thrown.empty()) {
+    return {StatusCode::kIoError, "the records of old snapshots were not removed: " + thrown};
+  }
+  return Status::Ok();
 }
 
 Result<std::int64_t> AeronNode::CopyLog(const std::string& directory, std::int64_t until,

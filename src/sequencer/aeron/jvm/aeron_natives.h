@@ -146,6 +146,9 @@ class AeronNode {
   // Blocks.
   // Threads: any.
   [[nodiscard]] static Result<std::int64_t> Purge(std::int64_t position);
+  // Removes the records of snapshots before `position`, and compacts Aeron's lists. Blocks.
+  // Threads: any, but never at the same time as Purge or CopyLog.
+  [[nodiscard]] static Status Forget(std::int64_t position, bool drops_terms);
   // Copies the log up to `until` to `directory`/archive, and the record of the newest snapshot at
   // or before `snapshot_until` to `directory`/cluster. Returns that snapshot's position.
   // kUnavailable: try again later. Blocks.

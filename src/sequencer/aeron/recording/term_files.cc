@@ -6,9 +6,12 @@
 #include <cstddef>
 #include <cstring>
 #include <expected>
+#include <map>
+#include <set>
 
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
+#include "base/os/text_file.h"
 
 namespace lockstep {
 namespace {
@@ -64,7 +67,8 @@ Result<RecordingLog> RecordingLog::Read(const std::string& data_directory) {
   return log;
 }
 
-// Terms are numbered without a gap, begin in order, and are all in one recording.
+// Terms are numbered without a gap, begin in order, and are all in one recording. Only terms whose
+// log is purged may be missing.
 bool RecordingLog::IsConsistent() const {
   std::vector<Entry> terms;
   for (const Entry& entry : entries_) {
@@ -77,7 +81,7 @@ bool RecordingLog::IsConsistent() const {
   }
   std::ranges::sort(terms, {}, &Entry::term);
   Entry before{};
-  before.term = -1;
+  before.term = terms.empty() || terms.front().term_base <= 0 ? -1 : terms.front().term - 1;
   for (const Entry& entry : terms) {
     if (entry.term != before.term + 1 || entry.term_base < before.term_base ||
         entry.recording != terms.front().recording) {
@@ -115,36 +119,40 @@ std::vector<SnapshotRecording> RecordingLog::SnapshotRecordings() const {
   return recordings;
 }
 
-bool RecordingLog::IsCompleteSnapshot(std::int64_t position,
-                                      std::span<const RecordingExtent> recordings) const {
-  return 2 <= std::ranges::count_if(entries_, [&](const Entry& entry) {
-           if (entry.type != kSnapshotEntry || entry.position != position) {
-             return false;
-           }
-           const auto found = std::ranges::find(recordings, entry.recording, &RecordingExtent::id);
-           return found != recordings.end() && found->end > found->start;
-         });
-}
-
 Status RecordingLog::FitTo(std::int64_t end, std::span<const RecordingExtent> recordings) {
+  std::set<std::int64_t> complete;
+  for (const RecordingExtent& recording : recordings) {
+    if (recording.end > recording.start) {
+      complete.insert(recording.id);
+    }
+  }
+  std::map<std::int64_t, int> parts;  // the complete recordings of each snapshot, by its position
+  for (const SnapshotRecording& part : SnapshotRecordings()) {
+    if (complete.contains(part.id)) {
+      ++parts[part.position];
+    }
+  }
   const std::int64_t last = LastTermUpTo(end);
-  std::vector<Entry> fitted = entries_;
-  for (Entry& entry : fitted) {
-    const bool is_snapshot = entry.type == kSnapshotEntry || entry.type == kInvalidSnapshotEntry;
-    if (entry.term > last || (is_snapshot && entry.position > end) ||
-        (entry.type == kSnapshotEntry && !IsCompleteSnapshot(entry.position, recordings))) {
-      entry.type = kRemovedEntry;
-    } else if (entry.type == kTermEntry && entry.term == last && entry.position > end) {
+  std::vector<Entry> fitted;
+  for (Entry entry : entries_) {
+    const auto snapshot = parts.find(entry.position);
+    const bool is_usable = entry.type == kSnapshotEntry && entry.position <= end &&
+                           complete.contains(entry.recording) && snapshot->second >= 2;
+    if (entry.type == kTermEntry && entry.term == last && entry.position > end) {
       entry.position = -1;
+    }
+    if (entry.term <= last && (entry.type == kTermEntry || is_usable)) {
+      fitted.push_back(entry);
     }
   }
   if (std::ranges::equal(std::as_bytes(std::span(fitted)), std::as_bytes(std::span(entries_)))) {
     return Status::Ok();
   }
   entries_ = std::move(fitted);
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path_, O_WRONLY));
-  Status status = WriteAt(file.get(), path_, std::as_bytes(std::span(entries_)), 0);
-  return status.ok() ? SyncData(file.get(), path_) : status;
+  std::string bytes(entries_.size() * sizeof(Entry), '\0');
+  std::ranges::copy(std::as_bytes(std::span(entries_)),
+                    std::as_writable_bytes(std::span(bytes)).begin());
+  return ReplaceTextFile(path_, bytes);
 }
 
 Result<std::int64_t> ReadNewestVote(const std::string& data_directory, std::int64_t last_term) {

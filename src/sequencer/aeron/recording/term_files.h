@@ -38,8 +38,8 @@ class RecordingLog {
   // Oldest first.
   [[nodiscard]] std::vector<SnapshotRecording> SnapshotRecordings() const;
 
-  // Removes the terms and snapshots after the log's `end`, and snapshots with incomplete
-  // recordings. Returns once the file is durable. kIoError.
+  // Removes the terms and snapshots after the log's `end`, and snapshots that are invalid or lack
+  // a recording. Returns once the file is durable. kIoError.
   [[nodiscard]] Status FitTo(std::int64_t end, std::span<const RecordingExtent> recordings);
 
  private:
@@ -57,8 +57,6 @@ class RecordingLog {
   static_assert(sizeof(Entry) == 64);
 
   [[nodiscard]] bool IsConsistent() const;
-  [[nodiscard]] bool IsCompleteSnapshot(std::int64_t position,
-                                        std::span<const RecordingExtent> recordings) const;
 
   std::string path_;
   std::vector<Entry> entries_;

@@ -39,12 +39,23 @@ final class ArchiveThreads {
   private Archive archive;
   private volatile boolean isClosing;
 
-  ArchiveThreads(final DriverTurns driver, final int logPort, final BooleanSupplier isElecting) {
+  /** `betweenCycles` runs on the conductor's thread, before it pauses. */
+  ArchiveThreads(
+      final DriverTurns driver,
+      final int logPort,
+      final BooleanSupplier isElecting,
+      final Runnable betweenCycles) {
     this.driver = driver;
     this.logPort = logPort;
     this.isElecting = isElecting;
     recorder = new HelperIdle(() -> MAX_RECORDER_PAUSE_NS, this::afterRecorderWork);
-    conductor = new HelperIdle(this::conductorPauseNs, this::afterConductorWork);
+    conductor =
+        new HelperIdle(
+            () -> {
+              betweenCycles.run();
+              return conductorPauseNs();
+            },
+            this::afterConductorWork);
   }
 
   Archive launch(final Settings settings, final ErrorHandler errors) {

@@ -3,6 +3,7 @@ package lockstep.aeron;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.status.ReadableCounter;
@@ -72,7 +73,7 @@ final class ElectionControl {
       heartbeatInterval.setLong(agent, heartbeatIntervalNs);
     }
     // An election reads these two from the context whenever it needs them.
-    context.electionTimeoutNs(turn.electionTimeoutNs());
+    context.electionTimeoutNs(isElecting && endsBallot() ? 0 : turn.electionTimeoutNs());
     context.leaderHeartbeatTimeoutNs(turn.stepTimeoutNs());
     if (isElecting) {
       applyFloor(turn);
@@ -90,6 +91,19 @@ final class ElectionControl {
     } else if (isElecting && commitTimeout.hasExpired(election.get(agent), turn)) {
       abandonElection("the leader has sent no commit position");
     }
+  }
+
+  /**
+   * Aeron's candidate waits out the ballot for a silent member, although a majority has voted for
+   * it. A voter with a shorter time-out then asks for votes in a newer term, which spoils the ballot
+   * and doubles only the candidate's time-out. So after one failed ballot, a majority wins at once.
+   */
+  private boolean endsBallot() throws IllegalAccessException {
+    if (context.electionStateCounter().get() != ElectionState.CANDIDATE_BALLOT.code()) {
+      return false;
+    }
+    final long term = candidateTerm.getLong(election.get(agent));
+    return term > logTerm() + 1 && rules.hasWon(term);
   }
 
   private void applyFloor(final Turn turn) throws ReflectiveOperationException {

@@ -65,6 +65,8 @@ final class Node {
   private static IoCycles io;
   private static Archive archive;
   private static ArchiveThreads archiveThreads; // null: the archive does not sync
+  private static volatile CatalogFile catalog;
+  private static RecordingLogFile recordingLog;
   private static ClusteredServiceContainer container;
   private static ConsensusModule module;
   private static AgentInvoker consensus;
@@ -224,13 +226,28 @@ final class Node {
     if (settings.integer("file.sync") == 0) {
       archive = Archive.launch(Contexts.archive(settings, driverTurns, errors("archive")));
       final AgentInvoker cycles = archive.invoker();
-      startIo(
-          new IoCycles(driver, sockets, driverTurns, () -> cycles.isClosed() ? -1 : cycles.invoke()));
+      startIo(new IoCycles(driver, sockets, driverTurns, () -> runArchive(cycles)));
     } else {
       archiveThreads =
-          new ArchiveThreads(driverTurns, settings.integer("log.port"), () -> isElecting);
+          new ArchiveThreads(
+              driverTurns, settings.integer("log.port"), () -> isElecting, Node::pollCatalog);
       startIo(new IoCycles(driver, sockets, driverTurns, archiveThreads::runCycle));
       archive = archiveThreads.launch(settings, errors("archive"));
+    }
+    catalog = new CatalogFile(archive.context());
+  }
+
+  private static int runArchive(final AgentInvoker cycles) {
+    if (cycles.isClosed()) {
+      return -1;
+    }
+    pollCatalog();
+    return cycles.invoke();
+  }
+
+  private static void pollCatalog() {
+    if (catalog != null) {
+      catalog.poll();
     }
   }
 
@@ -357,6 +374,7 @@ final class Node {
       throw new IllegalStateException("the consensus module could not start");
     }
     rules = RaftRules.add(module, new CatchUpEnd(module, settings.number("log.term.bytes")));
+    recordingLog = new RecordingLogFile(module.context());
     catchUpTerm = new CatchUpTerm(module);
     control = new ElectionControl(module, rules);
     consensus = module.conductorAgentInvoker();
@@ -435,6 +453,9 @@ final class Node {
     if (ownSnapshot != null && !hasElection) {
       ownSnapshot.poll();
     }
+    if (!hasElection) {
+      recordingLog.poll();
+    }
     block.wrap(blockAddress, BLOCK_BYTES);
     block.putLong(ROLE, role);
     block.putLong(ELECTION, context.electionStateCounter().get());
@@ -483,6 +504,16 @@ final class Node {
       log.purge(position);
       return log.start();
     }
+  }
+
+  /** Removes all traces of the snapshots before this position, and perhaps of purged terms. */
+  static void forget(final long position, final boolean dropsTerms) throws Exception {
+    try (RecordedLog log = recordedLog()) {
+      log.purgeSnapshots(position);
+      recordingLog.keepFrom(position, dropsTerms ? log.termsNeededFrom() : 0);
+    }
+    recordingLog.compact();
+    catalog.compact();
   }
 
   /** See RecordedLog. */

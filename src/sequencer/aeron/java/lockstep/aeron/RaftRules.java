@@ -7,6 +7,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
@@ -17,6 +18,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -60,6 +62,7 @@ final class RaftRules implements FragmentHandler {
   private final ClusterMember[] members;
   private final CatchUpEnd catchUpEnd;
   private final AppendPositionDecoder position = new AppendPositionDecoder();
+  private final CanvassPositionDecoder canvass = new CanvassPositionDecoder();
   private final MessageHeaderDecoder message = new MessageHeaderDecoder();
   private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
   private final RequestVoteDecoder voteRequest = new RequestVoteDecoder();
@@ -121,6 +124,11 @@ final class RaftRules implements FragmentHandler {
     return count > members.length / 2;
   }
 
+  /** Whether a majority has voted for this candidate, and nobody against it. */
+  boolean hasWon(final long term) {
+    return ClusterMember.isQuorumLeader(members, term);
+  }
+
   /** Tells the followers not to wait for this leader's heartbeats or its vote. */
   void resign() {
     for (final ClusterMember member : members) {
@@ -143,6 +151,10 @@ final class RaftRules implements FragmentHandler {
   public void onFragment(
       final DirectBuffer buffer, final int offset, final int length, final Header header) {
     message.wrap(buffer, offset);
+    if (message.templateId() == CanvassPositionDecoder.TEMPLATE_ID
+        && isForgotten(canvass.wrapAndApplyHeader(buffer, offset, message).logLeadershipTermId())) {
+      return;
+    }
     if (message.templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) {
       newTerm.wrapAndApplyHeader(buffer, offset, message);
       if (newTerm.leadershipTermId() < oldestTerm) {
@@ -171,6 +183,15 @@ final class RaftRules implements FragmentHandler {
     correctPositions();
   }
 
+  /**
+   * Whether the recording log no longer says where this term ended. Aeron would let a member with
+   * such a log keep its uncommitted entries. That member must heal instead (join_gate.h).
+   */
+  private boolean isForgotten(final long term) {
+    final List<RecordingLog.Entry> entries = context.recordingLog().entries();
+    return !entries.isEmpty() && term + 1 < entries.get(0).leadershipTermId;
+  }
+
   private void onPosition(final AppendPositionDecoder report) {
     if (report.flags() != CatchUpEnd.CATCHES_UP
         || context.clusterNodeRoleCounter().get() != Cluster.Role.LEADER.code()
@@ -192,7 +213,8 @@ final class RaftRules implements FragmentHandler {
       resignedTerm = Math.max(resignedTerm, voteRequest.candidateTermId());
       return;
     }
-    if (logTerm != NO_LOG && !reachesFloor(logTerm, voteRequest.logPosition())) {
+    if (logTerm != NO_LOG
+        && (!reachesFloor(logTerm, voteRequest.logPosition()) || isForgotten(logTerm))) {
       return;
     }
     module.onFragment(buffer, offset, length, header);

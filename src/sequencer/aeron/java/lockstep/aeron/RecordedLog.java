@@ -10,25 +10,27 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
- * Operator functions for this member's recording of the cluster log: purges its oldest part, or
- * copies all of it while it grows.
+ * This member's recording of the cluster log: purges its oldest part and the records of old
+ * snapshots, or copies all of it while it grows.
  *
  * <p>It blocks on the archive, so it runs on its own thread. It has its own client, because the
  * other clients belong to their threads. Only one operation may run at a time: a log that is being
  * copied must not be purged.
  */
 final class RecordedLog implements AutoCloseable {
-  private static final String CATALOG = "archive.catalog";
   private static final String SEGMENT_SUFFIX = ".rec";
+  // An older release may have left many, and the caller has other duties.
+  private static final int MAX_PURGED_RECORDINGS = 256;
   private static final long RECORDING_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -36,10 +38,11 @@ final class RecordedLog implements AutoCloseable {
   private final File archiveDirectory;
   private final AeronArchive client;
   private final long recordingId;
+  private final int segmentBytes;
+  private final int termBytes;
   private long start;
-  private long stop;
-  private int segmentBytes;
-  private int termBytes;
+
+  private record Recording(long id, long start, long stop, int segmentBytes, int termBytes) {}
 
   RecordedLog(final ConsensusModule.Context context, final File archiveDirectory) {
     this.context = context;
@@ -52,7 +55,10 @@ final class RecordedLog implements AutoCloseable {
     }
     client =
         AeronArchive.connect(Contexts.withOwnClient(context.archiveContext().clone()));
-    describe(recordingId);
+    final Recording log = describe(recordingId);
+    start = log.start;
+    segmentBytes = log.segmentBytes;
+    termBytes = log.termBytes;
   }
 
   @Override
@@ -65,12 +71,19 @@ final class RecordedLog implements AutoCloseable {
     return start;
   }
 
-  /** Removes whole segments before this position, and the records of snapshots before it. */
+  /**
+   * Terms that ended before this position concern no member that could still catch up: the
+   * uncommitted end of a log is shorter than a segment.
+   */
+  long termsNeededFrom() {
+    return start - segmentBytes;
+  }
+
+  /** Removes whole segments before this position. */
   void purge(final long position) throws IOException {
     if (position <= start) {
       return;
     }
-    purgeSnapshots(position);
     final long segment =
         AeronArchive.segmentFileBasePosition(start, position, termBytes, segmentBytes);
     if (segment > start) {
@@ -97,22 +110,32 @@ final class RecordedLog implements AutoCloseable {
     return files;
   }
 
-  private void purgeSnapshots(final long position) {
-    final Set<Long> withFiles = new HashSet<>();
-    for (final String name : archiveDirectory.list()) {
-      if (name.endsWith(SEGMENT_SUFFIX)) {
-        withFiles.add(Long.parseLong(name.substring(0, name.indexOf('-'))));
-      }
-    }
+  /**
+   * Removes the recordings of snapshots before this position. That includes recordings which no
+   * snapshot lists, as after a kill, and those without files, as in a copy.
+   */
+  void purgeSnapshots(final long position) {
+    final long oldestKept;
     try (RecordingLog log = new RecordingLog(context.clusterDir(), false)) {
-      for (final RecordingLog.Entry entry : log.entries()) {
-        if (entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
-            && entry.logPosition < position
-            && withFiles.contains(entry.recordingId)) {
-          client.purgeRecording(entry.recordingId);
-        }
-      }
+      oldestKept =
+          log.entries().stream()
+              .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT)
+              .filter(entry -> entry.logPosition >= position)
+              .mapToLong(entry -> entry.recordingId)
+              .min()
+              .orElse(0);
     }
+    final List<Long> old = new ArrayList<>();
+    client.listRecordings(
+        0,
+        MAX_PURGED_RECORDINGS,
+        consumerOf(
+            recording -> {
+              if (recording.id < oldestKept && recording.id != recordingId) {
+                old.add(recording.id);
+              }
+            }));
+    old.forEach(client::purgeRecording);
   }
 
   /**
@@ -128,22 +151,21 @@ final class RecordedLog implements AutoCloseable {
     Files.copy(
         context.clusterDir().toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
         cluster.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
-    Files.copy(archiveDirectory.toPath().resolve(CATALOG), archive.resolve(CATALOG));
-    final long startBefore = start;
-    describe(recordingId);
+    Files.copy(
+        archiveDirectory.toPath().resolve(CatalogFile.NAME), archive.resolve(CatalogFile.NAME));
+    final Recording log = describe(recordingId);
     // The copied catalog must show the recording as still active. Only then does recovery search
     // for its end.
-    if (stop != AeronArchive.NULL_POSITION || start != startBefore) {
+    if (log.stop != AeronArchive.NULL_POSITION || log.start != start) {
       throw new IllegalStateException("the recording was interrupted");
     }
-    copySegments(recordingId, archive, until);
+    copySegments(log, archive, until);
     return copyNewestSnapshot(cluster, archive, until, snapshotUntil);
   }
 
   private long copyNewestSnapshot(
       final Path cluster, final Path archive, final long until, final long snapshotUntil)
       throws IOException {
-    final long logStart = start;
     try (RecordingLog log = new RecordingLog(cluster.toFile(), false)) {
       final long termBase = log.findLastTerm().termBaseLogPosition;
       if (termBase != 0 && termBase >= until) {
@@ -157,16 +179,15 @@ final class RecordedLog implements AutoCloseable {
         latest = log.getLatestSnapshot(0);
       }
       if (latest == null) {
-        if (logStart > 0) {
+        if (start > 0) {
           throw new IllegalStateException("the snapshot before the start of the log is missing");
         }
         return 0;
       }
       final int[] services = {ConsensusModule.Configuration.SERVICE_ID, 0};
       for (final int service : services) {
-        final long recording = log.getLatestSnapshot(service).recordingId;
-        describe(recording);
-        copySegments(recording, archive, stop);
+        final Recording recording = describe(log.getLatestSnapshot(service).recordingId);
+        copySegments(recording, archive, recording.stop);
       }
       return latest.logPosition;
     }
@@ -182,42 +203,43 @@ final class RecordedLog implements AutoCloseable {
     }
   }
 
-  private void describe(final long recording) {
-    final RecordingDescriptorConsumer consumer =
-        (controlSessionId,
-            correlationId,
-            id,
-            startTimestamp,
-            stopTimestamp,
-            startPosition,
-            stopPosition,
-            initialTermId,
-            segmentFileLength,
-            termBufferLength,
-            mtuLength,
-            sessionId,
-            streamId,
-            strippedChannel,
-            originalChannel,
-            sourceIdentity) -> {
-          start = startPosition;
-          stop = stopPosition;
-          segmentBytes = segmentFileLength;
-          termBytes = termBufferLength;
-        };
-    if (client.listRecording(recording, consumer) != 1) {
-      throw new IllegalStateException("the archive has no recording " + recording);
+  private Recording describe(final long id) {
+    final List<Recording> found = new ArrayList<>();
+    if (client.listRecording(id, consumerOf(found::add)) != 1) {
+      throw new IllegalStateException("the archive has no recording " + id);
     }
+    return found.get(0);
+  }
+
+  private static RecordingDescriptorConsumer consumerOf(final Consumer<Recording> consumer) {
+    return (controlSessionId,
+        correlationId,
+        id,
+        startTimestamp,
+        stopTimestamp,
+        startPosition,
+        stopPosition,
+        initialTermId,
+        segmentFileLength,
+        termBufferLength,
+        mtuLength,
+        sessionId,
+        streamId,
+        strippedChannel,
+        originalChannel,
+        sourceIdentity) ->
+        consumer.accept(
+            new Recording(id, startPosition, stopPosition, segmentFileLength, termBufferLength));
   }
 
   /** Full segments never change, so they are linked if the file system supports it. */
-  private void copySegments(final long recording, final Path to, final long until)
+  private void copySegments(final Recording recording, final Path to, final long until)
       throws IOException {
-    for (final Map.Entry<Long, Path> segment : segmentsOf(recording).entrySet()) {
+    for (final Map.Entry<Long, Path> segment : segmentsOf(recording.id).entrySet()) {
       final long base = segment.getKey();
       final Path from = segment.getValue();
       final Path name = from.getFileName();
-      if (base + segmentBytes <= until) {
+      if (base + recording.segmentBytes <= until) {
         link(from, to.resolve(name));
       } else if (base < until) {
         copyPrefix(from, to.resolve(name), until - base);
