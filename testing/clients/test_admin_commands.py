@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 
 import pytest
@@ -19,10 +20,13 @@ from customer_venue import admin, open_venue, send
 from exchange import LOCKSTEP, wait_until
 from futures import open_contract
 from import_files import Customers, opening_rows, read_codes
+from local_node import addresses, write_settings
 from local_processes import free_ports
 from rest import Rest
+from standby import TwoSites
 from test_import import Venue
-from test_openapi_auth import PASSWORD
+from test_log_store import Venue as EmbeddedAuth
+from test_openapi_auth import PASSWORD, totp
 from test_timelines import Site
 from test_upgrade import unpack
 
@@ -194,10 +198,10 @@ READS = ["asset list", "symbol list", "actions", "account show", "fees list", "c
 ELSEWHERE = {
     "key revoke": "test_a_nodes_own_actions_survive_a_503_and_a_lost_response",
     "import": "test_import_failover.py kills its leaders",
-    "key end-hold": "needs a cluster that awaits revocations. Its one action is a step of a timeline, like those of `reconcile --apply`",
-    "symbol stay": "needs a migration that is stuck. A copy cannot abort twice",
-    "customer reset-password": "a copy is refused, and the code is lost with the response, because the store keeps only its hash",
-    "customer reset-authenticator": "a copy is refused as already executed",
+    "key end-hold": "test_key_hold.py kills its leader",
+    "symbol stay": "test_a_migration_is_called_off_despite_a_lost_response",
+    "customer reset-password": "test_a_reset_survives_the_death_of_the_auth_service",
+    "customer reset-authenticator": "test_a_reset_survives_the_death_of_the_auth_service",
 }
 
 
@@ -245,8 +249,8 @@ def kill_the_leader_during(cluster, commands, environment):
     wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
     leader = cluster.await_leader()
     with LosingProxy(cluster.http[leader]) as proxy:
-        addresses = ",".join(f"127.0.0.1:{port}" for port in (proxy.server_port, *cluster.http))
-        running = {command: subprocess.Popen([LOCKSTEP, "admin", "--http", addresses, *command.split()], env=environment(command), text=True,
+        servers = ",".join(f"127.0.0.1:{port}" for port in (proxy.server_port, *cluster.http))
+        running = {command: subprocess.Popen([LOCKSTEP, "admin", "--http", servers, *command.split()], env=environment(command), text=True,
                                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT) for command in commands}
         wait_until(lambda: len(proxy.statuses) == len(commands), TIMEOUT_S)
         cluster.kill(leader)
@@ -313,6 +317,7 @@ class FaultyProxy(http.server.ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), FaultyRequest)
         self.port, self.others, self.faults, self.actions = port, others, [], 0
         self.address = f"127.0.0.1:{self.server_port}"
+        self.worker = ThreadPoolExecutor(1)  # a Process dies with the thread that has started it
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def __exit__(self, *_):
@@ -332,7 +337,7 @@ class FaultyRequest(http.server.BaseHTTPRequestHandler):
                 response = node.getresponse()
                 status, body = response.status, response.read()
         if callable(fault):
-            fault()
+            proxy.worker.submit(fault).result()
             return
         for other in proxy.others:
             body = body.replace(b':%d"' % other.port, b':%d"' % other.server_port)
@@ -435,3 +440,76 @@ def test_the_commands_of_a_coordinator_and_the_auth_service_survive_a_lost_respo
             proxy.faults = [lose]
             assert "trying again after" in admin(coordinator.address, venue.staff["ADMIN"], command.format(**values) + more).stderr
         assert {row["cluster"] for row in requests.get(f"http://{venue.coordinator}/coordinator/v1/map", timeout=20).json()["symbols"]} == {"A"}
+
+
+def test_a_migration_is_called_off_despite_a_lost_response(tmp_path):
+    with open_venue(tmp_path) as venue, FaultyProxy(int(venue.coordinator.partition(":")[2])) as coordinator:
+        def current_map():
+            return requests.get(f"http://{venue.coordinator}/coordinator/v1/map", timeout=20).json()
+
+        def restart_everything():
+            venue.kill("coordinator")
+            venue.start_coordinator()
+            venue.start(("B", 0))
+
+        venue.kill("B0")
+        with ThreadPoolExecutor() as threads:
+            move = threads.submit(admin, venue.coordinator, venue.staff["ADMIN"], "symbol move BTCUSDT --to B", code=1)
+            wait_until(lambda: current_map().get("moves"))
+            coordinator.faults = [503, restart_everything]
+            assert "trying again after" in admin(coordinator.address, venue.staff["ADMIN"], "symbol stay BTCUSDT").stderr
+        assert "aborted, cluster A trades BTCUSDT" in move.result().stdout
+        assert {row["symbol"]: row["cluster"] for row in current_map()["symbols"]}["BTCUSDT"] == "A"
+        assert "TRADING" in admin(venue.address("A"), venue.staff["ADMIN"], "symbol list").stdout
+
+
+def test_a_reset_survives_the_death_of_the_auth_service(tmp_path):
+    with EmbeddedAuth(tmp_path) as venue, FaultyProxy(venue.port) as proxy:
+        nodes = [venue.start("log", is_node=True)]
+
+        def die():
+            nodes[-1].kill()
+            nodes.append(venue.start("log", is_node=True))
+
+        def hire(name):
+            command = [LOCKSTEP, "auth", "--data", venue.data / "auth", "--home-secret", venue.secret, "--home", venue.address]
+            subprocess.run([*command, "user", "create", name, "--roles", "SUPPORT"], input=PASSWORD, text=True, check=True)
+            printed = venue.cli("--home", venue.address, "key", "create", name, "--permissions", "SUPPORT")
+            return dict(zip(("apiKey", "apiSecret"), re.findall(r"LOCKSTEP_API_\w+=(\S+)", printed), strict=True))
+
+        await_rules([f"http://{venue.address}"])
+        token, _ = venue.register("alice")
+        secret = venue.auth("POST", "authenticator", token, password=PASSWORD)["secret"]
+        venue.auth("PUT", "authenticator", token, code=totp(secret))
+        proxy.faults = [die]
+        admin(proxy.address, hire("sam"), "customer reset-authenticator alice")
+        proxy.faults = [die]
+        code = re.search(r"oneTimeCode=(\S+)", admin(proxy.address, hire("sue"), "customer reset-password alice").stdout)[1]
+        assert len(nodes) == 3
+        venue.auth("POST", "password", name="alice", oneTimeCode=code, newPassword=PASSWORD)
+        assert venue.auth("POST", "login", name="alice", password=PASSWORD)["accessToken"]
+        assert venue.cli("--home", venue.address, "log").count("RESET_AUTHENTICATOR") == 1
+
+
+def test_an_offsite_waiver_survives_an_election():
+    cluster = TwoSites()
+    with behind_proxies(cluster) as (proxies, _):
+        numbers = itertools.count(1)
+
+        def credit():
+            address = f"127.0.0.1:{cluster.http[cluster.await_leader()]}"
+            return send(address, cluster.keys["admin"], "POST", "/admin/v1/deposit", accountId=2, asset="USDT", amount=1, source=9, number=next(numbers))
+
+        wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+        assert "second site" in credit().text
+        config, leader = cluster.data / "through-proxies.toml", cluster.await_leader()
+        members = [addresses(port, peer_port=proxy.server_port) for port, proxy in zip(cluster.http, proxies, strict=True)]
+        write_settings(config, cluster.http[0], cluster.data / "node0", cluster.data / "keys", members=members, standby=addresses(cluster.http[0] + 32))
+        for proxy in proxies:
+            proxy.faults = [503, lose]
+        proxies[leader].faults = [503, lambda: (cluster.kill(leader), cluster.await_leader(), cluster.start(leader))]
+        subprocess.run([LOCKSTEP, "cluster", "waive-offsite", "--config", config], check=True, timeout=TIMEOUT_S)
+        assert not any(proxy.faults for proxy in proxies)
+        assert credit().ok
+        wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
+        assert all("lockstep_offsite_waived 1" in requests.get(f"http://127.0.0.1:{port}/metrics", timeout=20).text for port in cluster.http)

@@ -150,21 +150,28 @@ std::shared_ptr<CustomerChoice> AddCustomerChoice(CLI::App& command) {
 CLI::App& AddAuthServiceCommand(const AdminBuilder& build, CLI::App& group, const char* name,
                                 const char* help, AdminRoute route) {
   CLI::App& command = *group.add_subcommand(name, help);
-  build.Calls(command, [given = build.arguments(), choice = AddCustomerChoice(command), route] {
-    const bool is_number = !choice->is_name && ParseExact<std::uint64_t>(choice->customer);
-    AdminClient client = given->Connect(choice->auth);
-    RestParameters parameters = given->ToRequest();
-    parameters.Add(is_number ? "accountId" : "name", choice->customer);
-    auto response = client.Send(route, parameters);
-    if (choice->auth.empty() && LacksAuthService(StatusOfResponse(response))) {
-      client.UseCoordinatorPaths();
-      response = client.Send(route, parameters);
-      if (LacksAuthService(StatusOfResponse(response))) {
-        return FailCommand("admin", given->http + " has no Auth service; name one with --auth");
-      }
-    }
-    return PrintAdminResponse(*given, response);
-  });
+  build.Calls(
+      command, [given = build.arguments(), choice = AddCustomerChoice(command), route, &command] {
+        const bool is_number = !choice->is_name && ParseExact<std::uint64_t>(choice->customer);
+        AdminClient client = given->Connect(choice->auth);
+        RestParameters parameters = given->ToRequest();
+        parameters.Add(is_number ? "accountId" : "name", choice->customer);
+        auto response = client.Send(route, parameters);
+        if (choice->auth.empty() && LacksAuthService(StatusOfResponse(response))) {
+          client.UseCoordinatorPaths();
+          response = client.Send(route, parameters);
+          if (LacksAuthService(StatusOfResponse(response))) {
+            return FailCommand("admin", given->http + " has no Auth service; name one with --auth");
+          }
+        }
+        // The code was lost with an earlier response. A new request replaces it.
+        constexpr std::int64_t kAlreadyExecuted = -9111;
+        if (command.get_name() == "reset-password" &&
+            StatusOfResponse(response).api_code() == kAlreadyExecuted) {
+          response = client.Send(route, parameters);
+        }
+        return PrintAdminResponse(*given, response);
+      });
   return command;
 }
 

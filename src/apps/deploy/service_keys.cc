@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <cstddef>
-#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -20,6 +18,24 @@
 #include "client/credentials.h"
 
 namespace lockstep::setup {
+namespace {
+
+// Returns the account of each key. `auth key list` has a line for each: `KEY account=NUMBER …`.
+// A host may still run an older release, which has no other form.
+Result<TextsByName> ListKeys(const AuthCommand& auth, const std::string& user) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto list, auth.run(auth.start + " key list " + ShellWord(user)));
+  TextsByName accounts;
+  for (const std::string_view line : SplitAt(list, '\n')) {
+    const auto words = SplitAt(line, ' ');
+    if (TextsByName field = ParseFields(words.size() < 2 ? "" : words[1]);
+        field.contains("account")) {
+      accounts.emplace(words[0], field["account"]);
+    }
+  }
+  return accounts;
+}
+
+}  // namespace
 
 // Nobody knows the user's password. The name is random, so that no customer can have taken it.
 Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& name,
@@ -29,9 +45,9 @@ Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& 
   const std::string user =
       old != nullptr ? old->user
                      : (is_feed ? "feed" : name) + "-" + HexEncode(AsBytes(RandomBytes(4)));
-  std::string script = fmt::format(
-      "{0} key create {1} --permissions {2}{3} --label {4} && {0} key list {1}", auth.start,
-      ShellWord(user), is_feed ? "FEED" : "READ,ADMIN", relays ? ",RELAY" : "", ShellWord(name));
+  std::string script = fmt::format("{0} key create {1} --permissions {2}{3} --label {4}",
+                                   auth.start, ShellWord(user), is_feed ? "FEED" : "READ,ADMIN",
+                                   relays ? ",RELAY" : "", ShellWord(name));
   if (relays) {
     script = fmt::format("{} user roles {} ADMIN,RELAY && {}", auth.start, ShellWord(user), script);
   }
@@ -41,14 +57,13 @@ Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& 
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto output, auth.run(script));
   TextsByName printed = ParseFields(output);
-  constexpr std::string_view kAccount = " account=";
-  const std::size_t account = output.rfind(kAccount);
-  if (account == std::string::npos || printed["LOCKSTEP_API_SECRET"].empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto accounts, ListKeys(auth, user));
+  const auto account = accounts.find(printed["LOCKSTEP_API_KEY"]);
+  if (account == accounts.end() || printed["LOCKSTEP_API_SECRET"].empty()) {
     return Error(StatusCode::kIoError, "`lockstep auth` has printed no key for " + name);
   }
   return ServiceKey{.user = user,
-                    .account = std::to_string(
-                        LeadingNumber<std::uint64_t>(output.substr(account + kAccount.size()))),
+                    .account = account->second,
                     .api_key = printed["LOCKSTEP_API_KEY"],
                     .secret = printed["LOCKSTEP_API_SECRET"],
                     .generation = layout.service_keys_generation,
@@ -57,12 +72,9 @@ Result<ServiceKey> CreateServiceKey(const AuthCommand& auth, const std::string& 
 }
 
 Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto list,
-                            auth.run(auth.start + " key list " + ShellWord(key.user)));
-  for (const std::string_view line : SplitAt(list, '\n')) {
-    const std::size_t end = line.find(" account=");
-    if (const std::string listed(line.substr(0, end));
-        end != std::string_view::npos && listed != key.api_key) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto accounts, ListKeys(auth, key.user));
+  for (const auto& [listed, account] : accounts) {
+    if (listed != key.api_key) {
       if (const auto revoked = auth.run(auth.start + " key revoke " + ShellWord(listed));
           !revoked) {
         return revoked.error();

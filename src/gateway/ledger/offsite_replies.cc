@@ -13,6 +13,17 @@
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
+namespace {
+
+bool ListsClaim(const std::string& body) {
+  bool has_claim = false;
+  JsonReader(ParseJson(body)).ForEach("withdrawals", [&](JsonReader& withdrawal) {
+    has_claim = has_claim || withdrawal.Text("state") == "CLAIMED";
+  });
+  return has_claim;
+}
+
+}  // namespace
 
 class OffsiteReplies::Reply final : public ApiReply {
  public:
@@ -64,7 +75,7 @@ bool OffsiteReplies::MayPass(const ApiResponse& response, HeldBodies bodies) con
        JsonReader(ParseJson(response.body)).Number("code") / 100 == -11)) {
     return true;
   }
-  if (bodies == HeldBodies::kChangedClaims && !response.body.contains(R"("CLAIMED")")) {
+  if (bodies == HeldBodies::kChangedClaims && !ListsClaim(response.body)) {
     return true;
   }
   return bodies != HeldBodies::kAll &&

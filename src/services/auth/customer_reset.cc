@@ -76,6 +76,9 @@ AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
     if (!user) {
       return Refuse(AuthErrorKind::kNotFound, "user");
     }
+    if (!is_password && std::ranges::count(user->reset_requests, reset.request_id) != 0) {
+      return ResetOutcome{.held_until_ms = user->held_until_ms};
+    }
     if (const auto error = CheckReset(transaction, *user, reset)) {
       return LogRefused(transaction, caller, action, user->name, *error);
     }

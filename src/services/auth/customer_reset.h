@@ -43,7 +43,8 @@ struct ResetOutcome {
   std::int64_t held_until_ms = 0;
 };
 
-// kNotFound; kNotAllowed; kConflict: the request is a repeat, or there is no authenticator.
+// kNotFound; kNotAllowed; kConflict: there is no authenticator, or the request has already got a
+// code, which whoever has copied the request must not see. Any other repeat changes nothing.
 [[nodiscard]] AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
                                                      const CustomerReset& reset);
 

@@ -1,7 +1,12 @@
 #include "services/edge/socket_messages.h"
 
 #include <rapidjson/document.h>
+#include <rapidjson/encodings.h>
+#include <rapidjson/memorystream.h>
+#include <rapidjson/rapidjson.h>
+#include <rapidjson/reader.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -44,6 +49,46 @@ std::string TextOf(const rapidjson::Value& object, const char* name) {
   return member == nullptr ? "" : SerializeJson(*member);
 }
 
+// A SAX handler, which ends the parse by returning false. RapidJSON prescribes the methods' names.
+class HeadHandler : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, HeadHandler> {
+ public:
+  HeadHandler(std::string_view text, const rapidjson::MemoryStream& stream)
+      : text_(text), stream_(stream) {}
+
+  bool StartObject() { return ++depth_ <= 2; }
+  static bool StartArray() { return false; }
+  bool Key(const char* name, rapidjson::SizeType length, bool /*copy*/) {
+    key_.assign(name, length);
+    key_end_ = stream_.Tell();
+    head_.has_crossings = depth_ == 2 && key_ == "crossings";
+    return depth_ == 1;
+  }
+  bool Default() {
+    std::string_view token = text_.substr(key_end_, stream_.Tell() - key_end_);
+    token.remove_prefix(std::min(token.find_first_not_of(": \t\r\n"), token.size()));
+    if (key_ == "id") {
+      id_ = token;
+    } else if (key_ == "status") {
+      status_ = token;
+    }
+    return id_.empty() || status_.empty();
+  }
+
+  [[nodiscard]] ResponseHead head() const {
+    return status_.empty() ? head_ : ResponseHead{.id = id_, .is_ok = status_ == "200"};
+  }
+
+ private:
+  std::string_view text_;
+  const rapidjson::MemoryStream& stream_;
+  int depth_ = 0;
+  std::string key_;
+  std::size_t key_end_ = 0;
+  std::string_view id_;
+  std::string_view status_;
+  ResponseHead head_;
+};
+
 }  // namespace
 
 std::string WithMember(std::string_view request, std::string_view member) {
@@ -73,14 +118,11 @@ std::string WriteBalancesRequest(const std::string& id, std::uint64_t account) {
 }
 
 ResponseHead ReadResponseHead(std::string_view message) {
-  constexpr std::string_view kId = R"({"id":)";
-  constexpr std::string_view kStatus = R"(,"status":)";
-  const std::size_t end = message.starts_with(kId) ? message.find(kStatus) : std::string_view::npos;
-  if (end == std::string_view::npos) {
-    return {};
-  }
-  return {.id = message.substr(kId.size(), end - kId.size()),
-          .is_ok = message.substr(end + kStatus.size()).starts_with("200")};
+  rapidjson::MemoryStream stream(message.data(), message.size());
+  HeadHandler handler(message, stream);
+  static_cast<void>(
+      rapidjson::Reader().Parse<rapidjson::kParseNumbersAsStringsFlag>(stream, handler));
+  return handler.head();
 }
 
 rapidjson::Document ReadErrorData(std::string_view response) {

@@ -36,8 +36,9 @@ namespace lockstep {
 struct ResponseHead {
   std::string_view id;  // as the client wrote it; empty: the message is not a response
   bool is_ok = false;
+  bool has_crossings = false;  // the message's first inner object begins with this member
 };
-// Reads the two members that a node writes first, and so takes constant time.
+// Parses only up to the first inner value, and so takes constant time.
 [[nodiscard]] ResponseHead ReadResponseHead(std::string_view message);
 
 // Returns the `data` of an error; null if there is none.

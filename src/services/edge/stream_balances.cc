@@ -19,6 +19,7 @@
 #include "services/edge/balance_sums.h"
 #include "services/edge/crossings_check.h"
 #include "services/edge/merged_read.h"
+#include "services/edge/socket_messages.h"
 
 namespace lockstep {
 namespace {
@@ -31,7 +32,7 @@ constexpr std::int64_t kReadIntervalNs = 6 * kNsPerMs;
 
 std::optional<BalanceEvent> ReadBalanceEvent(const std::string& cluster, std::string_view text) {
   // The event's first member decides, so that the many other events need no parsing.
-  if (!text.substr(std::min(text.find('{', 1), text.size())).starts_with(R"({"crossings":)")) {
+  if (!ReadResponseHead(text).has_crossings) {
     return std::nullopt;
   }
   const rapidjson::Document message = ParseJson(text);

@@ -1,7 +1,5 @@
 #include "services/store/etcd/etcd_error.h"
 
-#include <string_view>
-
 #include "net/http_request.h"
 
 namespace lockstep {
@@ -32,9 +30,6 @@ EtcdErrorKind TransientIf(bool is_transient) {
 }  // namespace
 
 EtcdErrorKind ClassifyError(const EtcdError& error, unsigned http_status) {
-  const auto mentions = [&](std::string_view text) {
-    return error.message.find(text) != std::string::npos;
-  };
   switch (error.code) {
     case 0:
       return TransientIf(http_status == kBadGateway || http_status == kHttpUnavailable ||
@@ -52,11 +47,12 @@ EtcdErrorKind ClassifyError(const EtcdError& error, unsigned http_status) {
     case kNotFound:
     case kOutOfRange:
       return EtcdErrorKind::kMissing;
-    // Any other text means that etcd's quota is used up, or the message is too large for gRPC.
+    // These codes have several causes. etcd's own client also tells them apart by the whole text
+    // (rpctypes/error.go). Any other text means that etcd's quota is used up, or the message is too large for gRPC.
     case kResourceExhausted:
-      return TransientIf(mentions("too many requests"));
+      return TransientIf(error.message == "etcdserver: too many requests");
     case kFailedPrecondition:
-      return TransientIf(mentions("not leader"));
+      return TransientIf(error.message == "etcdserver: not leader");
     default:
       return EtcdErrorKind::kPermanent;
   }
