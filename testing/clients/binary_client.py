@@ -112,10 +112,11 @@ class BinaryClient:
         return list(iter(self.receive, None))
 
 
-def fill_log(address, keys, kib):
+def fill_log(address, keys, kib, symbol=1):
     """Sends orders that do not compress, and that the engine rejects. The node needs `overhead_per_second = 0`."""
     with BinaryClient(address, keys) as client:
         for _ in range(kib // 8):
-            orders = [COMMANDS["NewOrder"].encode(**{name: int.from_bytes(os.urandom(8)) for name in ("price", "quantity", "quoteQuantity")}) for _ in range(200)]
+            orders = [COMMANDS["NewOrder"].encode(symbol=symbol, **{name: int.from_bytes(os.urandom(8)) for name in ("price", "quantity", "quoteQuantity")})
+                      for _ in range(200)]
             client.socket.sendall(b"".join(orders[:-1]))
             client.ask(orders[-1])

@@ -22,6 +22,7 @@ from futures import open_contract
 from import_files import Customers, opening_rows, read_codes
 from local_node import addresses, write_settings
 from local_processes import free_ports
+from one_exchange.venue import Venue as EdgeVenue
 from rest import Rest
 from standby import TwoSites
 from test_import import Venue
@@ -198,7 +199,7 @@ READS = ["asset list", "symbol list", "actions", "account show", "fees list", "c
 ELSEWHERE = {
     "key revoke": "test_a_nodes_own_actions_survive_a_503_and_a_lost_response",
     "import": "test_import_failover.py kills its leaders",
-    "key end-hold": "test_key_hold.py kills its leader",
+    "key end-hold": "test_the_end_of_a_key_hold_survives_the_death_of_its_leader",
     "symbol stay": "test_a_migration_is_called_off_despite_a_lost_response",
     "customer reset-password": "test_a_reset_survives_the_death_of_the_auth_service",
     "customer reset-authenticator": "test_a_reset_survives_the_death_of_the_auth_service",
@@ -513,3 +514,28 @@ def test_an_offsite_waiver_survives_an_election():
         assert credit().ok
         wait_until(lambda: all(map(cluster.serves, MEMBERS)), TIMEOUT_S)
         assert all("lockstep_offsite_waived 1" in requests.get(f"http://127.0.0.1:{port}/metrics", timeout=20).text for port in cluster.http)
+
+
+class GuardedVenue(EdgeVenue):
+    sections = "[timelines]\nguard_starts = true\nwitness_wait_seconds = 3600\n"
+
+
+def test_the_end_of_a_key_hold_survives_the_death_of_its_leader(tmp_path):
+    with contextlib.closing(GuardedVenue(tmp_path, {"A": 3})) as venue:
+        def status_of_customer():
+            return send(venue.address(venue.leader("A")), key, "GET", "/api/v3/account").status_code
+
+        key, nodes = venue.new_customer()[0], [venue.processes["A", member] for member in MEMBERS]
+        for process in (venue.processes["coordinator"], *nodes):
+            process.kill()
+        for process in nodes:
+            process.start()
+        wait_until(lambda: signed(venue.address(venue.leader("A")), venue.keys["admin"], "GET", "/admin/v1/timeline")["awaitsRevocations"])
+        assert status_of_customer() == 503
+        leader = venue.leader("A")
+        with FaultyProxy(venue.ports[leader]) as proxy:
+            servers = ",".join([proxy.address, *map(venue.address, venue.ports)])
+            proxy.faults = [venue.processes[leader].kill]
+            admin(servers, venue.keys["admin"], f"key end-hold --feed-secret {tmp_path}/secret")
+        assert not proxy.faults
+        wait_until(lambda: status_of_customer() == 200)

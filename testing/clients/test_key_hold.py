@@ -13,7 +13,6 @@ from fix_client import FixClient
 from local_node import addresses
 from local_processes import TIMEOUT_S, free_ports, wait_until
 from service_host import run
-from test_admin_commands import FaultyProxy
 from websockets.sync.client import connect
 
 UNITS = ("auth", "node", "coordinator")
@@ -149,18 +148,8 @@ def test_after_a_known_loss_only_the_peers_or_the_operator_end_the_hold(tmp_path
         assert ON_HOLD in send(node, key, "GET", "/api/v3/account").text, log.read_text()
         assert ON_HOLD in send(home.address("coordinator"), admin, "PUT", "/admin/v1/account/status", accountId=alice.account, status="ACTIVE").text
 
-        def die():
-            home.units["node"].kill()
-            home.start("node")
-            site.leader()
-
-        proxy = FaultyProxy(home.port)
-        end_hold = f"lockstep admin --http {proxy.address} --keys cluster/keys.json key end-hold --feed-secret "
-        with proxy:
-            with pytest.raises(AssertionError, match="the nodes' feed secret"):
-                home.follow([end_hold + "/var/lib/lockstep-auth/master.key"])
-            proxy.faults = [503, die]
-            home.follow([end_hold + "/etc/lockstep/feed.secret"])
-        assert not proxy.faults
-        assert status_after_hold(lambda: show_point("none")) == 200  # the new start has waited for its witnesses too
+        end_hold = f"lockstep admin --http {node} --keys cluster/keys.json key end-hold --feed-secret "
+        with pytest.raises(AssertionError, match="the nodes' feed secret"):
+            home.follow([end_hold + "/var/lib/lockstep-auth/master.key"])
+        home.follow([end_hold + "/etc/lockstep/feed.secret"])
         assert show_point("none").json()["moneyWaits"]

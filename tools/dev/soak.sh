@@ -116,6 +116,12 @@ soak_edge() {
     stage edge build/clients/python/bin/python -m pytest -v testing/clients/test_one_exchange.py
 }
 
+soak_ageing() {
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  LOCKSTEP_YEARS=${LOCKSTEP_YEARS:-10} stage ageing build/clients/python/bin/python -m pytest -qsx testing/clients/test_ageing.py
+}
+
 soak_asan() {
   setup sanitize
   counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
@@ -160,4 +166,4 @@ soak_layout() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "tests simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy edge asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "tests simulation solvency crashes clusters faults custody markets decoders import fix makers events library upgrades continuity layout greedy edge ageing asan tsan fuzz tidy arm64 conda operators" "$@"

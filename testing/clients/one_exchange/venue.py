@@ -30,6 +30,8 @@ class Venue:
     `programs` replaces the program of a cluster, "coordinator", "edge" or "auth". With `is_wired`, the map leads to the nodes through `wire`.
     A node is (cluster, member). The standalone exchange is the node (STANDALONE, 0), and is not in the map."""
 
+    sections, consensus = "", CONSENSUS
+
     def __init__(self, directory, sizes, programs=None, is_wired=False, has_standalone=False):
         self.directory, self.sizes, self.programs = directory, sizes, programs or {}
         self.owners = dict(zip(BASES, sizes))
@@ -71,11 +73,11 @@ class Venue:
     def _start_node(self, node):
         name, member = node
         size, data = self.exchanges[name], self.directory / f"{name}{member}"
-        sections = f'{NO_RATE_LIMITS}[auth]\nservice = "{self.auth}"\nsecret = "{self.directory}/secret"\n'
+        sections = f'{self.sections}{NO_RATE_LIMITS}[auth]\nservice = "{self.auth}"\nsecret = "{self.directory}/secret"\n'
         if name != STANDALONE:
             sections += f'[coordinator]\nservice = "{self.coordinator}"\ncluster = "{name}"\n'
         members = [addresses(self.ports[name, other], rest=f"127.0.0.1:{self.public_ports[name, other]}") for other in range(size)]
-        write_settings(data.with_suffix(".toml"), self.ports[node], data, self.directory / "keys", sections, member, members if size > 1 else (), CONSENSUS)
+        write_settings(data.with_suffix(".toml"), self.ports[node], data, self.directory / "keys", sections, member, members if size > 1 else (), self.consensus)
         self.processes[node] = Process(data.with_suffix(".log"), self.program(name), "node" if size > 1 else "exchange", "--dev", "--dev-symbols", "BTCUSDT",
                                        "--config", data.with_suffix(".toml"), "--data", data)
         if self.wire:
