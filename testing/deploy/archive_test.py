@@ -83,6 +83,21 @@ class Debian13(Debian12):
     release = "trixie"
 
 
+class Licences(unittest.TestCase):
+    def test_the_archive_has_the_web_uis_notices_and_offers_the_source_of_its_java(self):
+        archive = next(PACKAGES.glob("lockstep-*-linux-x86_64.tar.gz"), None)
+        if archive is None:
+            self.skipTest("there is no archive: ./dev package archive")
+        directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="lockstep-archive-")))
+        subprocess.run(["tar", "xf", archive, "-C", directory, "--strip-components=1", "--wildcards", "*/licences", "*/java/release"], check=True)
+        for name in json.loads((ROOT / "web/package.json").read_text())["dependencies"]:
+            self.assertIn(f"==== {name} ", (directory / "licences/web-ui.txt").read_text())
+        version = re.search(r'JAVA_VERSION="([\d.]+)', (directory / "java/release").read_text())[1]
+        self.assertIn(f"openjdk-{version}", (directory / "licences/SOURCE.txt").read_text())
+        recipes = "".join(path.read_text() for path in directory.glob("licences/openjdk-*/recipe/*.yaml"))
+        self.assertIn("github.com/openjdk/jdk", recipes)
+
+
 class OtherBuilds(unittest.TestCase):
     def test_the_archive_and_this_systems_build_open_each_others_data(self):
         """Each has its own RocksDB."""

@@ -153,6 +153,7 @@ class Packages(unittest.TestCase):
         self.install("lockstep_*.deb")
         commit = self.debian.run("dpkg-query", "--show", "--showformat=${Version}", "lockstep").strip().split(".")[-1]
         self.assertIn(f", commit {commit}", self.debian.run("lockstep", "--version"))
+        self.assertIn("==== preact ", self.debian.run("cat", "/usr/share/doc/lockstep/web-ui-licences.txt"))
         self.debian.run("mkdir", "-m", "777", "-p", "/market")
         process, address = self.start("nobody", "lockstep", "exchange", "--dev", "--data", "/market/data")
         output = self.debian.run("lockstep", "bots", "--http", address, "--keys", "/market/data/dev-keys.json", "--seconds", "3")

@@ -17,9 +17,19 @@ SOURCE = Path(__file__).resolve().parents[2]
 OLDEST_GLIBC = (2, 28)
 GLIBC_LIBRARY = re.compile(r"(ld-linux-x86-64|lib(c|m|dl|rt|pthread|resolv|util))\.so\.\d")
 JAVA_MODULES = "java.base,java.management,jdk.unsupported"
-HEADER_PACKAGES = ("cli11", "libboost-headers", "rapidjson", "tomlplusplus")
+PACKAGES_OUTSIDE_LIB = ("cli11", "libboost-headers", "openjdk", "rapidjson", "tomlplusplus")
 # Replaces the toolchain's path in the libraries. They would look there for settings and plugins, and on another machine anybody may own that path.
 NOWHERE = b"/nonexistent"
+OFFER_OF_SOURCE = """Offer of source code
+
+This archive contains conda-forge's builds of the components below, which are under the GNU GPL or LGPL. The folder java is OpenJDK.
+Each component's folder here has its build recipe, with the address and the checksum of its source code, and all patches and scripts.
+tools/dev/archive.py in Lockstep's source code strips the binaries and changes their search paths.
+
+For three years after you received this archive, its publisher will give anybody a machine-readable copy of the complete corresponding
+source code, for no more than the cost of sending it. Ask at the place where the archive was published.
+
+"""
 
 
 def run(*command: str | Path) -> str:
@@ -86,15 +96,25 @@ class Archive:
         for name in run("git", "-C", SOURCE, "ls-files", "-z", ":(glob)*.md", "docs", "deploy", "examples", "schema").rstrip("\0").split("\0"):
             (self.tree / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(SOURCE / name, self.tree / name)
+
+    def add_licences(self) -> None:
+        licences = self.tree / "licences"
+        licences.mkdir()
+        shutil.copy(SOURCE / "web/dist/assets/licences.txt", licences / "web-ui.txt")
         shipped = {(self.toolchain / "lib" / path.name).resolve() for path in (self.tree / "lib").iterdir()}
+        offered = []
         for record in sorted(self.toolchain.glob("conda-meta/*.json")):
             package = json.loads(record.read_text())
-            if package["name"] in HEADER_PACKAGES or any(self.toolchain / name in shipped for name in package["files"]):
-                folder = self.tree / "licences" / f"{package['name']}-{package['version']}"
-                folder.mkdir(parents=True)
+            if package["name"] in PACKAGES_OUTSIDE_LIB or any(self.toolchain / name in shipped for name in package["files"]):
+                folder, info = licences / f"{package['name']}-{package['version']}", Path(package["extracted_package_dir"], "info")
+                folder.mkdir()
                 (folder / "SPDX").write_text(f"{package['license']}\n")
-                if (texts := Path(package["extracted_package_dir"], "info/licenses")).is_dir():
-                    shutil.copytree(texts, folder, dirs_exist_ok=True)
+                if (info / "licenses").is_dir():
+                    shutil.copytree(info / "licenses", folder, dirs_exist_ok=True)
+                if "GPL" in package["license"]:
+                    shutil.copytree(info / "recipe", folder / "recipe")
+                    offered.append(f"  {folder.name}, build {package['build']}: {package['license']}\n")
+        (licences / "SOURCE.txt").write_text(OFFER_OF_SOURCE + "".join(offered))
 
     def assemble(self) -> None:
         self.add_programs()
@@ -104,6 +124,7 @@ class Archive:
             self.check_glibc(path)
         self.add_class_archives()
         self.add_documents()
+        self.add_licences()
 
 
 def main() -> None:
