@@ -35,12 +35,12 @@ std::string TextOf(const std::filesystem::path& path) {
   return text.str();
 }
 
-TEST(Units, RestartAfterAnyNumberOfFailures) {
+TEST(Units, RestartAfterAnyNumberOfExits) {
   const auto units = Units();
   ASSERT_GE(units.size(), 5U);
   for (const auto& unit : units) {
     const std::string text = TextOf(unit);
-    for (const char* line : {"\nStartLimitIntervalSec=0\n", "\nRestart=on-failure\n",
+    for (const char* line : {"\nStartLimitIntervalSec=0\n", "\nRestart=always\n",
                              // Wait for clock sync, if the machine reports it.
                              "\nAfter=network-online.target time-sync.target\n"}) {
       EXPECT_TRUE(text.contains(line)) << unit << " lacks" << line;

@@ -95,7 +95,7 @@ std::string StepText(const ClusterArguments& arguments, const UpgradePlan& plan,
     case UpgradeStep::kReplace:
       return "Next: upgrade the program on " + name +
              ".\n"
-             "  1. Stop the node with SIGTERM, and wait until its process has exited.\n"
+             "  1. Stop the node's unit, or else send SIGTERM. Wait until its process has exited.\n"
              "  2. Install the new program. Leave settings and data as they are.\n"
              "  3. Start the node. `" +
              ClusterCommand(arguments.node, arguments.keys, "upgrade") +
