@@ -394,9 +394,16 @@ groups:
         expr: lockstep_web_tls_certificate_expires_seconds > 0 and lockstep_web_tls_certificate_expires_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: "The TLS certificate for the HTTP port of {{ $labels.instance }} expires within two weeks."
-          runbook: "Replace the certificate and key files; the node reloads them without a restart."
+          summary: "A certificate in the TLS chain of {{ $labels.instance }} expires within two weeks."
+          runbook: "Replace the certificate and key files; the process reloads them without a restart."
           docs: docs/network.md#tls
+      - alert: LockstepPeerCertificateEnds
+        expr: min by (peer) (lockstep_web_tls_peer_certificate_expires_seconds) - time() < 14 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "The certificate of {{ $labels.peer }}, or of its authority, expires within two weeks. Lockstep will then refuse to connect to it."
+          runbook: "Renew that server's certificate. If the authority expires, first add its successor to each ca.pem."
+          docs: docs/network.md#expiry
       - alert: LockstepCertificateRefused
         expr: increase(lockstep_web_tls_certificates_refused_total[1h]) > 0
         labels: {severity: ticket}

@@ -6,8 +6,8 @@ info:
     Compatible with Binance's USD-M futures API. docs/futures.md is the user guide. testing/clients/test_asyncapi_futures.py
     subscribes to every stream and calls every method on a running exchange, and checks each message against its schema.
 
-    Subscriptions, `/fstream/stream` and pings work as described for spot in asyncapi.yaml. `/fstream/public` and
-    `/fstream/market` are aliases of `/fstream`.
+    Subscriptions, `/fstream/stream`, pings and `serverShutdown` work as described for spot in asyncapi.yaml. `/fstream/public`
+    and `/fstream/market` are aliases of `/fstream`.
 defaultContentType: application/json
 servers:
   exchange: {host: '127.0.0.1:8080', protocol: ws}
@@ -149,6 +149,7 @@ channels:
       request: {$ref: '#/components/messages/apiRequest'}
       answer: {$ref: '#/components/messages/apiAnswer'}
       error: {$ref: '#/components/messages/apiError'}
+      shutdown: {$ref: '#/components/messages/apiShutdown'}
 operations:
   sendTrade: {action: send, channel: {$ref: '#/channels/trade'}}
   sendAggTrade: {action: send, channel: {$ref: '#/channels/aggTrade'}}
@@ -175,6 +176,10 @@ operations:
     reply:
       channel: {$ref: '#/channels/websocketApi'}
       messages: [{$ref: '#/channels/websocketApi/messages/answer'}, {$ref: '#/channels/websocketApi/messages/error'}]
+  announceShutdownApi:
+    action: send
+    channel: {$ref: '#/channels/websocketApi'}
+    messages: [{$ref: '#/channels/websocketApi/messages/shutdown'}]
 components:
   parameters:
     symbol: {description: 'In lower case, without ".p".', examples: [btcusdt]}
@@ -211,6 +216,8 @@ components:
       payload: {$ref: '#/components/schemas/ForceOrder'}
     userEvent:
       payload: {$ref: '#/components/schemas/UserEvent'}
+    apiShutdown:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/ApiShutdown'}
     apiRequest:
       payload: {$ref: './asyncapi.yaml#/components/schemas/ApiRequest'}
     apiError:

@@ -17,6 +17,7 @@ info:
     candles, partial depth) start with that value.
 
     The server pings every 20 s, and closes a connection that has not replied for 60 s. It also disconnects slow consumers.
+    Before a planned stop, every connection gets `serverShutdown`, and is then closed with code 1012.
 defaultContentType: application/json
 servers:
   exchange: {host: '127.0.0.1:8080', protocol: ws}
@@ -28,6 +29,7 @@ channels:
       request: {$ref: '#/components/messages/streamRequest'}
       result: {$ref: '#/components/messages/streamResult'}
       error: {$ref: '#/components/messages/streamError'}
+      shutdown: {$ref: '#/components/messages/shutdown'}
   combined:
     address: /stream
     title: Combined market streams, with each message wrapped with its stream name
@@ -36,6 +38,7 @@ channels:
       result: {$ref: '#/components/messages/streamResult'}
       error: {$ref: '#/components/messages/streamError'}
       wrapped: {$ref: '#/components/messages/wrapped'}
+      shutdown: {$ref: '#/components/messages/wrappedShutdown'}
   trade:
     address: '/ws/{symbol}@trade'
     title: Each trade
@@ -174,6 +177,7 @@ channels:
       answer: {$ref: '#/components/messages/apiAnswer'}
       error: {$ref: '#/components/messages/apiError'}
       userEvent: {$ref: '#/components/messages/userEvent'}
+      shutdown: {$ref: '#/components/messages/apiShutdown'}
 operations:
   control:
     action: receive
@@ -223,6 +227,18 @@ operations:
     summary: The account's events, after userDataStream.subscribe.signature.
     channel: {$ref: '#/channels/websocketApi'}
     messages: [{$ref: '#/channels/websocketApi/messages/userEvent'}]
+  announceShutdown:
+    action: send
+    channel: {$ref: '#/channels/raw'}
+    messages: [{$ref: '#/channels/raw/messages/shutdown'}]
+  announceShutdownCombined:
+    action: send
+    channel: {$ref: '#/channels/combined'}
+    messages: [{$ref: '#/channels/combined/messages/shutdown'}]
+  announceShutdownApi:
+    action: send
+    channel: {$ref: '#/channels/websocketApi'}
+    messages: [{$ref: '#/channels/websocketApi/messages/shutdown'}]
 components:
   parameters:
     symbol: {description: In lower case., examples: [btcusdt]}
@@ -330,6 +346,13 @@ components:
       payload: {$ref: '#/components/schemas/ApiError'}
     userEvent:
       payload: {$ref: '#/components/schemas/UserEvent'}
+    shutdown:
+      summary: The server is about to stop. Open a new connection. The address of a single stream gets this message too.
+      payload: {$ref: '#/components/schemas/ServerShutdown'}
+    wrappedShutdown:
+      payload: {$ref: '#/components/schemas/WrappedShutdown'}
+    apiShutdown:
+      payload: {$ref: '#/components/schemas/ApiShutdown'}
   schemas:
     Decimal: {$ref: './openapi.yaml#/components/schemas/Decimal'}
     Time: {$ref: './openapi.yaml#/components/schemas/Time'}
@@ -768,3 +791,23 @@ components:
       properties:
         e: {const: eventStreamTerminated}
         E: {$ref: '#/components/schemas/Time'}
+    ServerShutdown:
+      type: object
+      additionalProperties: false
+      required: [e, E]
+      properties:
+        e: {const: serverShutdown}
+        E: {$ref: '#/components/schemas/Time'}
+    WrappedShutdown:
+      type: object
+      additionalProperties: false
+      required: [stream, data]
+      properties:
+        stream: {const: '!serverShutdown'}
+        data: {$ref: '#/components/schemas/ServerShutdown'}
+    ApiShutdown:
+      type: object
+      additionalProperties: false
+      required: [event]
+      properties:
+        event: {$ref: '#/components/schemas/ServerShutdown'}

@@ -66,7 +66,9 @@ Result<ExchangeConfig> ConfigOf(const ExchangeArguments& arguments) {
   take(config.coordinator.service, arguments.coordinator);
   take(config.coordinator.cluster, arguments.cluster);
   take(config.http_address, arguments.listen);
-  take(config.tls, arguments.tls);
+  take(config.tls.chain, arguments.tls.chain);
+  take(config.tls.key, arguments.tls.key);
+  config.tls.allows_tls12 = config.tls.allows_tls12 || arguments.tls.allows_tls12;
   take(config.trusted_proxies, arguments.trusted_proxies);
   take(config.sbe_address, arguments.sbe);
   take(config.fix.order_address, arguments.fix_orders);
@@ -181,7 +183,7 @@ void AddExchangeCommand(CLI::App& root, int& exit_code) {
 
 void AddNodeCommand(CLI::App& root, int& exit_code) {
   CLI::App& node = *root.add_subcommand(
-      "node", "Run one node of a cluster: gateways, engine and its part of the replicated log");
+      "node", "Run one node of a cluster, with gateways, engine and log, until SIGTERM");
   auto arguments = std::make_shared<ExchangeArguments>();
   node.add_option("--config", arguments->config_path,
                   "TOML settings file; deploy/node.toml lists all settings")

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "apps/common/stop_request.h"
+#include "apps/common/stop_signals.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
@@ -15,6 +16,7 @@ namespace lockstep {
 namespace {
 
 int RunFeederCommand(FeederOptions options, const std::string& addresses) {
+  IgnorePassingSignals();
   const auto parsed = ParseAddressList(addresses);
   if (!parsed) {
     LogError("feeder", "{}", parsed.error().message());
@@ -34,7 +36,7 @@ int RunFeederCommand(FeederOptions options, const std::string& addresses) {
 
 void AddFeederCommand(CLI::App& root, int& exit_code) {
   CLI::App& feeder = *root.add_subcommand(
-      "feeder", "Post other venues' prices to the index of a perpetual contract");
+      "feeder", "Post other venues' prices to the index of a perpetual contract until SIGTERM");
   auto options = std::make_shared<FeederOptions>();
   auto addresses = std::make_shared<std::string>("127.0.0.1:8080");
   feeder

@@ -48,6 +48,11 @@ class ConnectionTable {
   [[nodiscard]] std::int64_t NowNs() const { return clock_.MonotonicNs(); }
   [[nodiscard]] std::int64_t WallNs() const { return clock_.WallNs(); }
 
+ protected:
+  [[nodiscard]] const std::vector<std::shared_ptr<TcpConnection>>& connections() const {
+    return connections_;
+  }
+
  private:
   void CheckDeadlines();
 

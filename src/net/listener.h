@@ -33,7 +33,7 @@ struct ListenerOptions {
   std::size_t max_connections_per_address = SIZE_MAX;
   // Whether a peer is a trusted proxy, which is exempt from the per-address limit. May be null.
   std::function<bool(std::string_view peer_address)> is_proxy = nullptr;
-  // If set, the port accepts only TLS 1.3.
+  // If set, the port accepts only TLS.
   CertificateFiles certificate = {};
   TlsHandshakerOptions handshaker = {};
   bool starts_suspended = false;  // see Listener::Suspend

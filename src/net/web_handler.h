@@ -124,6 +124,8 @@ class WebSocketSession {
   virtual void OnText(std::string_view text, std::int64_t received_ns) = 0;
   // While this is true, the server leaves the client's next messages unread.
   [[nodiscard]] virtual bool IsBackPressured() const { return false; }
+  // The message that tells the client of a planned stop; empty: its protocol has none.
+  [[nodiscard]] virtual std::string ShutdownNotice(std::int64_t /*wall_ns*/) const { return {}; }
   virtual void OnClosed() = 0;  // do not use the channel afterwards
 };
 

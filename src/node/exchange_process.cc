@@ -297,6 +297,9 @@ bool ExchangeProcess::Stop() {
   }
   sbe_.Stop();
   fix_.Stop();
+  if (web_ != nullptr) {
+    web_->CloseWebSockets();
+  }
   if (event_stream_ != nullptr) {
     event_stream_->Stop();
   }

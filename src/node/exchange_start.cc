@@ -63,6 +63,7 @@ Result<PortOptions> CheckPorts(const NodeRole& role) {
   ports.web.allowed_origins = config.allowed_origins;
   ports.web.internal_addresses = config.internal_addresses;
   ports.web.limits.max_connections_per_address = config.connections_per_address;
+  ports.web.limits.idle_timeout_ns = config.idle_timeout_s * kNsPerSecond;
   return ports;
 }
 

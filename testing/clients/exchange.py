@@ -43,6 +43,14 @@ def write_certificate(directory, name):
         os.replace(path, path.removesuffix(".new"))
 
 
+def issue_certificate(path, days, issuer=None, names="IP:127.0.0.1"):
+    """Writes `path`.pem and `path`.key, and returns `path`. Each certificate can be an `issuer`."""
+    signing = ["-CA", f"{issuer}.pem", "-CAkey", f"{issuer}.key"] if issuer else []
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", str(days), "-subj", f"/CN={path.name}",
+                    "-addext", f"subjectAltName={names}", "-keyout", f"{path}.key", "-out", f"{path}.pem", *signing], check=True, capture_output=True)
+    return path
+
+
 class Exchange:
     """Starts the exchange on free ports in a temporary directory, and stops it by process id."""
 

@@ -99,7 +99,8 @@ class FixClient:
     """Connects at once. `ca` is a certificate file, and turns on TLS. `binance` selects Binance's dialect.
     `next_out` is the next MsgSeqNum to send. `received` has all messages so far; the client does not check their numbers."""
 
-    def __init__(self, address, keys, sender=None, target=None, binance=False, ca=None):
+    def __init__(self, address, keys, sender=None, target=None, binance=False, ca=None, newest_tls=ssl.TLSVersion.TLSv1_3):
+        self.newest_tls = newest_tls
         self.address, self.keys, self.binance, self.ca = address, keys, binance, ca
         self.sender = sender or unique_name()
         self.target = target or ("SPOT" if binance else "LOCKSTEP")
@@ -123,7 +124,9 @@ class FixClient:
         self.socket = socket.create_connection((host, int(port)), TIMEOUT_S)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if self.ca:
-            self.socket = ssl.create_default_context(cafile=self.ca).wrap_socket(self.socket, server_hostname=host)
+            context = ssl.create_default_context(cafile=self.ca)
+            context.maximum_version = self.newest_tls
+            self.socket = context.wrap_socket(self.socket, server_hostname=host)
 
     def close(self):
         if self.socket:

@@ -1,5 +1,6 @@
 """The files that `lockstep cluster init` writes. testing/deploy/production_test.py installs them on hosts."""
 
+import contextlib
 import json
 import re
 import shutil
@@ -7,7 +8,10 @@ import subprocess
 import tomllib
 
 import pytest
-from exchange import LOCKSTEP, ROOT
+import requests
+import yaml
+from exchange import LOCKSTEP, ROOT, issue_certificate, wait_until
+from local_processes import free_ports
 from test_upgrade import unpack
 
 MEMBERS = ["a.example.com", "192.0.2.2", "2001:db8::3"]
@@ -161,6 +165,47 @@ def test_a_layout_as_word_saves_it_gives_each_host_only_its_own_secrets(tmp_path
     (tmp_path / "layout.toml").write_text(text.replace('"192.0.2.5", "192.0.2.6"', '"b2", "b3"'))
     done = lockstep(tmp_path, "cluster apply layout.toml --ssh false")
     assert (done.returncode, files_in(tmp_path / "cluster")) == (2, before) and "layout.toml:20: replacing 2 of 3" in done.stderr
+
+
+def test_a_layout_sets_the_ports_of_every_node_and_service(tmp_path):
+    (tmp_path / "layout.toml").write_text("allow_tls12 = true\nidle_timeout_seconds = 620\n" + (ROOT / "deploy/layout.toml").read_text())
+    assert lockstep(tmp_path, "cluster init --operator olga --file layout.toml").returncode == 0
+    nodes = [tomllib.loads(path.read_text()) for path in tmp_path.glob("cluster/*/node.toml")]
+    assert [(node["tls"]["allow_tls12"], node["limits"]["idle_timeout_seconds"]) for node in nodes] == [(True, 620)] * 9
+    units = [path.read_text() for path in tmp_path.glob("cluster/*/unit-*.conf")]
+    assert [" --allow-tls12 --idle-timeout-seconds 620" in unit for unit in units if "--tls-cert" in unit] == [True] * 7
+
+
+def test_generated_units_always_restart(cluster):
+    units = [text for path in cluster.glob("*/unit-*.conf") if "\nRestart=" in (text := path.read_text())]
+    assert len(units) == 5 and all("\nRestart=always\n" in unit and "\nStartLimitIntervalSec=0\n" in unit for unit in units)
+
+
+@pytest.mark.parametrize("address", ['address = "api.example.com"', ""])
+def test_prometheus_scrapes_an_edge_with_a_public_certificate(tmp_path, address):
+    if not shutil.which("prometheus"):
+        pytest.skip("prometheus is not installed")
+    root = issue_certificate(tmp_path / "root", 100)
+    own = issue_certificate(tmp_path / "own", 90, root, "DNS:*.example.com")
+    (tmp_path / "layout.toml").write_text(f'{address}\nedge_certificate = "{own}.pem"\nedge_key = "{own}.key"\n' + (ROOT / "deploy/layout.toml").read_text())
+    assert lockstep(tmp_path, "cluster init --operator olga --file layout.toml").returncode == 0
+    port = free_ports(3)
+    edge, prometheus, coordinator = (f"127.0.0.1:{port + offset}" for offset in range(3))
+    (job,) = (job for job in yaml.safe_load((tmp_path / "cluster/prometheus.yml").read_text())["scrape_configs"] if "192.0.2.10:8000" in str(job))
+    job |= {"static_configs": [{"targets": [edge]}], "scrape_interval": "1s"}
+    (tmp_path / "edge.yml").write_text(json.dumps({"scrape_configs": [job]}))
+
+    def is_scraped():
+        with contextlib.suppress(requests.RequestException):
+            query = {"query": 'lockstep_web_tls_certificate_expires_seconds{job=~"lockstep.*"} > time()'}
+            return requests.get(f"http://{prometheus}/api/v1/query", query, timeout=60).json()["data"]["result"]
+
+    with contextlib.ExitStack() as stack:
+        for command in ([LOCKSTEP, "edge", "--coordinator", coordinator, "--listen", edge, "--tls-cert", f"{own}.pem", "--tls-key", f"{own}.key"],
+                        ["env", f"SSL_CERT_FILE={root}.pem", "prometheus", "--config.file=edge.yml", f"--web.listen-address={prometheus}",
+                         "--storage.tsdb.path=metrics"]):
+            stack.callback(stack.enter_context(subprocess.Popen(command, cwd=tmp_path)).kill)
+        wait_until(is_scraped)
 
 
 def test_five_hosts_with_options(tmp_path):

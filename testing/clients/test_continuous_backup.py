@@ -7,15 +7,17 @@ import http.server
 import json
 import re
 import shutil
+import ssl
 import struct
 import subprocess
 import threading
 import time
 
 import pytest
+import requests
 from backup_store import Store, await_base, node_status
 from cluster import MEMBERS, TIMEOUT_S, Cluster
-from exchange import LOCKSTEP, wait_until
+from exchange import LOCKSTEP, issue_certificate, wait_until
 from rest import Rest
 from s3_server import BUCKET, FaultyProxy, S3Server
 
@@ -287,6 +289,21 @@ def test_a_virtual_host_names_the_bucket_and_a_token_may_hold_a_plus(tmp_path):
         assert "0 log segments" in Store("s3://bucket/main", tmp_path, environment).run("status", code=1)
         server.shutdown()
     assert seen[-1] == (True, "bucket.localhost", "/?continuation-token=a%2Bb%2Fc%3D&list-type=2&prefix=main%2F")
+
+
+def test_the_backup_exports_when_its_stores_certificate_expires(cluster, s3, tmp_path):
+    certificate = issue_certificate(tmp_path / "s3", 5)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(f"{certificate}.pem", f"{certificate}.key")
+    with FaultyProxy(s3.port) as proxy:
+        proxy.get_request = lambda: (context.wrap_socket((accepted := proxy.socket.accept())[0], server_side=True), accepted[1])
+        origin = f"https://127.0.0.1:{proxy.server_port}"
+        store = Store(f"s3://{BUCKET}/secure", tmp_path, s3.environment() | {"AWS_ENDPOINT_URL": origin, "AWS_CA_BUNDLE": f"{certificate}.pem"})
+        with store.backup(cluster):
+            text = requests.get(f"http://{store.metrics}/metrics", timeout=TIMEOUT_S).text
+        proxy.shutdown()
+    expires = float(re.search(rf'peer_certificate_expires_seconds{{peer="{origin}"}} (\S+)', text)[1])
+    assert round((expires - time.time()) / 86_400) == 5
 
 
 def test_s3_rejections_are_reported(s3, tmp_path):

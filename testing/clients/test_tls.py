@@ -13,6 +13,8 @@ import requests
 import websockets
 from binance import Client
 from exchange import Exchange, wait_until, write_certificate
+from fix_client import FixClient
+from fix_exchange import FixExchange
 
 
 @pytest.fixture(scope="module")
@@ -83,3 +85,41 @@ def test_old_versions_and_a_new_certificate(secure):
     assert session.get(f"https://{secure.address}/healthz", timeout=5).text == "ok\n"
     with pytest.raises(requests.exceptions.SSLError):
         requests.get(f"https://{secure.address}/healthz", verify=secure.chain, timeout=5)
+
+
+def test_tls_1_2_is_admitted_on_every_port_only_by_the_setting(tmp_path):
+    def connect(exchange, address):
+        return FixClient(address, exchange.keys["maker"], ca=exchange.ca, newest_tls=ssl.TLSVersion.TLSv1_2)
+
+    def ports(exchange):
+        return exchange.address, exchange.binary_address, exchange.fix_address, exchange.fix_market_address
+
+    with FixExchange(tls=True) as strict:
+        for address in ports(strict):
+            with pytest.raises(ssl.SSLError, match="PROTOCOL_VERSION"):
+                connect(strict, address)
+    (tmp_path / "settings.toml").write_text("[tls]\nallow_tls12 = true\n")
+    with FixExchange("--config", tmp_path / "settings.toml", tls=True) as lenient:
+        for address in ports(lenient):
+            with connect(lenient, address) as client:
+                assert (client.socket.version(), client.socket.session.has_ticket) == ("TLSv1.2", False)
+                if address in (lenient.fix_address, lenient.fix_market_address):
+                    client.logon()
+
+
+def test_tls_1_2_has_only_forward_secret_aead_suites(tmp_path):
+    """An RSA key permits the most suites."""
+    subprocess.run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=rsa -keyout key.pem -out chain.pem".split(), cwd=tmp_path, check=True, capture_output=True)
+    exchange = Exchange("--tls-cert", tmp_path / "chain.pem", "--tls-key", tmp_path / "key.pem", "--allow-tls12")
+
+    def connects(version, suites):
+        command = ["openssl", "s_client", "-connect", exchange.address, version, "-cipher", f"{suites}:@SECLEVEL=0"]
+        return subprocess.run(command, input="", capture_output=True).returncode == 0
+
+    try:
+        good = ["ECDHE-RSA-AES128-GCM-SHA256", "ECDHE-RSA-AES256-GCM-SHA384", "ECDHE-RSA-CHACHA20-POLY1305"]
+        assert all(connects("-tls1_2", suite) for suite in good)
+        assert not connects("-tls1_2", ":!".join(["ALL:eNULL", *good]))
+        assert not connects("-tls1_1", "ALL")
+    finally:
+        assert exchange.stop() == 0

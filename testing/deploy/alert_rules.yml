@@ -313,6 +313,15 @@ tests:
       - {expr: *firing, eval_time: 9m, exp_samples: []}
       - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepCertificateEnds"}', value: 1}]}
 
+  - name: LockstepPeerCertificateEnds
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_web_tls_peer_certificate_expires_seconds{instance="a",peer="etcd:2379"}', values: '1210200x20'}
+      - {series: 'lockstep_web_tls_peer_certificate_expires_seconds{instance="b",peer="etcd:2379"}', values: '1210200x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepPeerCertificateEnds"}', value: 1}]}
+
   - name: LockstepCertificateRefused
     interval: 1m
     input_series:

@@ -156,8 +156,9 @@ class ThreeHosts(Site):
         host = self.members[2]
         if "tun type" not in host.run("ip -details link show lockstep"):
             self.skipTest("this kernel has WireGuard")
-        host.run("systemctl kill --signal=KILL wg-quick@lockstep")
-        self.trade(self.members)
+        for name in ("KILL", "TERM", "HUP"):
+            host.run(f"systemctl kill --signal={name} wg-quick@lockstep")
+            self.trade(self.members)
 
     def test_all_hosts_reboot(self):
         for host in self.members:

@@ -96,6 +96,7 @@ SCRIPTS = {
                                             "test_a_nodes_own_actions_survive_a_503_and_a_lost_response",
                                             "test_an_activation_of_rules_survives_the_death_of_its_leader",
                                             "test_the_commands_of_a_coordinator_and_the_auth_service_survive_a_lost_response"),
+    "test_bundles.py": rest_but_soak("test_prometheus_scrapes_an_edge_with_a_public_certificate"),
     "test_busy_migration.py": soak(),
     "test_continuity.py": soak("test_a_release_with_sqlite_moves_into_the_log_while_a_bot_trades"),
     "test_continuous_backup.py": soak("test_a_sound_backup_is_verified_and_its_age_is_checked", "test_a_restore_to_a_second_before_a_wrong_deposit"),
@@ -121,6 +122,7 @@ SCRIPTS = {
     "test_postgres_example.py": soak(),
     "test_promotion.py": soak("test_lost_transfers_are_reconciled_as_the_page_says"),
     "test_rollback.py": soak(),
+    "test_server_shutdown.py": rest_but_soak("test_a_leader_and_a_follower_warn_their_clients"),
     "test_standby.py": soak(),
     "test_stock_decoders.py": soak(),
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <cstdint>
 #include <string>
 #include <utility>
 
@@ -9,6 +10,7 @@
 #include "net/web/allowed_origins.h"
 #include "net/web/internal_addresses.h"
 #include "net/web/trusted_proxies.h"
+#include "net/web/web_limits.h"
 #include "node/services/service_setup.h"
 
 namespace lockstep {
@@ -21,6 +23,8 @@ inline void AddTlsOptions(CLI::App& command, CertificateFiles& files) {
       command.add_option("--tls-key", files.key, "The certificate's private key (PEM)");
   certificate->needs(key);
   key->needs(certificate);
+  command.add_flag("--allow-tls12", files.allows_tls12,
+                   "Also accept clients that speak only TLS 1.2");
 }
 
 // `value` is a Value, or an optional<Value> that stays empty if the option is absent.
@@ -65,6 +69,11 @@ inline void AddHttpOptions(CLI::App& command, HttpPortOptions& place) {
                   "Maximum connections from one address; trusted proxies are exempt")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
+  command
+      .add_option("--idle-timeout-seconds", place.idle_timeout_s,
+                  "Close an HTTP connection that sends no request for this long")
+      ->capture_default_str()
+      ->check(CLI::Range(std::int64_t{1}, kMaxIdleTimeoutSeconds));
 }
 
 inline void AddSignedRoutesOption(CLI::App& command, bool& is_required) {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <csignal>
+#include <cinttypes>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
@@ -20,6 +20,7 @@
 #include "apps/common/all_nodes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/stop_request.h"
+#include "apps/common/stop_signals.h"
 #include "apps/store/backup_state.h"
 #include "apps/store/base_uploader.h"
 #include "apps/store/log_uploader.h"
@@ -36,6 +37,7 @@
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
 #include "node/config/exchange_config.h"
+#include "node/metrics/web_metrics.h"
 #include "node/services/member_key.h"
 #include "node/services/service_setup.h"
 #include "recovery/backup/store/store_catalog.h"
@@ -114,6 +116,7 @@ struct BackupMonitor {
           return std::optional<std::string>();
         }};
     LOCKSTEP_ASSIGN_OR_RETURN(web, WebServer::Start(options, services, {}));
+    AddWebMetrics(metrics, web->counters());
     web->SetServing(true);
     return Status::Ok();
   }
@@ -183,7 +186,7 @@ Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, StoreRepo
 }  // namespace
 
 Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments& arguments) {
-  std::signal(SIGPIPE, SIG_IGN);
+  IgnorePassingSignals();
   LOCKSTEP_ASSIGN_OR_RETURN(const auto access, StoreAccessOf(arguments));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto log_store, OpenObjectStore(access));
   const auto base_store = log_store->Clone();
@@ -214,8 +217,9 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   LOCKSTEP_RETURN_IF_ERROR(log.Resume(std::move(catalog)));
 
   const std::atomic<bool>& stop = WatchStopSignals();
-  fmt::print("backing up cluster {} to {}, whose log ends at position {}\n", source.id,
-             arguments.location, state.log_end.load());
+  // fmt::print would throw if the terminal has closed.
+  std::printf("backing up cluster %s to %s, whose log ends at position %" PRId64 "\n",
+              source.id.c_str(), arguments.location.c_str(), state.log_end.load());
   std::fflush(stdout);
   monitor.loop.Start();
   std::thread([&] { UploadBasesForever(bases, state); }).detach();

@@ -15,6 +15,7 @@
 #include "net/client/blocking_socket.h"
 #include "net/client/http_response.h"
 #include "net/http_request.h"
+#include "net/tls/peer_certificates.h"
 #include "protocol/timeline/log_point.h"
 
 namespace lockstep {
@@ -64,6 +65,9 @@ class RestClient::Impl {
   explicit Impl(std::string address) : address_(std::move(address)) {}
 
   Result<RestResponse> Send(const RestRequest& request, std::int64_t timeout_ms) {
+    if (address_.starts_with("https") && SystemClock().MonotonicNs() >= renew_ns_) {
+      socket_.reset();
+    }
     const bool was_connected = socket_.has_value();
     auto response = Attempt(request, timeout_ms);
     if (!response && was_connected && response.error().code() == StatusCode::kIoError) {
@@ -80,6 +84,7 @@ class RestClient::Impl {
     const Deadline deadline = DeadlineAfter(timeout_ms);
     if (!socket_) {
       LOCKSTEP_ASSIGN_OR_RETURN(socket_, BlockingSocket::Connect(address_, deadline));
+      renew_ns_ = SystemClock().MonotonicNs() + kTlsConnectionLifeNs;
     }
     HttpResponseParser parser;
     const Status received = Exchange(request, deadline, parser);
@@ -126,6 +131,7 @@ class RestClient::Impl {
 
   const std::string address_;
   std::optional<BlockingSocket> socket_;
+  std::int64_t renew_ns_ = 0;
   std::uint64_t lost_responses_ = 0;
 };
 

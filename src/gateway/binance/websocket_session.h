@@ -14,6 +14,7 @@
 #include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/websocket_api.h"
 #include "gateway/binance/websocket_reply.h"
+#include "gateway/streams/server_shutdown.h"
 #include "net/web_handler.h"
 
 namespace lockstep {
@@ -35,6 +36,9 @@ class WebSocketApiSession final : public WebSocketSession {
   WebSocketApiSession& operator=(const WebSocketApiSession&) = delete;
 
   void OnText(std::string_view text, std::int64_t received_ns) override;
+  [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
+    return ApiShutdownEvent(wall_ns, options_.microseconds);
+  }
   void OnClosed() override;
 
   // Closes the session if `ingress_epoch` is not the session's and no request is in flight.

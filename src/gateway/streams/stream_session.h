@@ -25,6 +25,7 @@
 #include <vector>
 
 #include "client/routing/partition_view.h"
+#include "gateway/streams/server_shutdown.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
 #include "gateway/streams/user_stream_bridge.h"
@@ -78,6 +79,9 @@ class StreamSession final : public WebSocketSession {
   void OnText(std::string_view text, std::int64_t received_ns) override;
   // True while a busy feed has yet to handle the previous message, so that clients take turns there.
   [[nodiscard]] bool IsBackPressured() const override;
+  [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
+    return StreamShutdownEvent(wall_ns, combined_, microseconds_);
+  }
   void OnClosed() override;
 
   // One message for all its subscribers. The first session that needs the wrapper builds it.

@@ -11,6 +11,8 @@
 #include <cstring>
 #include <utility>
 
+#include "net/tls/peer_certificates.h"
+
 namespace lockstep {
 namespace {
 
@@ -97,6 +99,7 @@ ClientSocket::Progress ClientSocket::Connect() {
   }
   switch (tls_->ContinueHandshake()) {
     case TlsSession::Progress::kDone:
+      NotePeerCertificate(server_.HostAndPort(), tls_->settings());
       return Progress::kDone;
     case TlsSession::Progress::kWouldBlock:
       return tls_->Flush() ? Progress::kWouldBlock : Fail(kClosedByServer);

@@ -14,6 +14,7 @@
 #include "net/client/client_connection.h"
 #include "net/client/connector.h"
 #include "net/client/http_response.h"
+#include "net/tls/peer_certificates.h"
 
 namespace lockstep {
 namespace {
@@ -168,8 +169,8 @@ class HttpClient::Impl {
                           .headers = std::move(parser_->headers())};
       const auto request = std::move(request_);
       was_used_ = true;
-      if (keep) {
-        idle_since_ns_ = owner_.clock_.MonotonicNs();
+      idle_since_ns_ = owner_.clock_.MonotonicNs();
+      if (keep && (!pool_.server.IsSecure() || idle_since_ns_ < renew_ns_)) {
         pool_.idle.push_back(Self());
       } else {
         Close();
@@ -191,6 +192,7 @@ class HttpClient::Impl {
     std::unique_ptr<PendingRequest> request_;  // null: idle
     std::optional<HttpResponseParser> parser_;
     std::int64_t idle_since_ns_ = 0;
+    const std::int64_t renew_ns_ = owner_.clock_.MonotonicNs() + kTlsConnectionLifeNs;
     bool was_used_ = false;
   };
 

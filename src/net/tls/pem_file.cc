@@ -1,9 +1,11 @@
 #include "net/tls/pem_file.h"
 
+#include <openssl/asn1.h>
 #include <openssl/bio.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 
+#include <ctime>
 #include <utility>
 
 #include "base/os/plain_text.h"
@@ -53,6 +55,11 @@ Result<PrivateKey> ReadPrivateKey(const std::string& path) {
   return key != nullptr ? Result<PrivateKey>(std::move(key))
                         : Error(StatusCode::kInvalidArgument,
                                 path + ": no private key in PEM, or one with a password");
+}
+
+std::int64_t ExpiryOf(const X509& certificate) {
+  std::tm end{};
+  return ASN1_TIME_to_tm(X509_get0_notAfter(&certificate), &end) == 1 ? timegm(&end) : 0;
 }
 
 }  // namespace lockstep

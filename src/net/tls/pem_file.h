@@ -6,6 +6,7 @@
 #include <openssl/evp.h>
 #include <openssl/x509.h>
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -26,5 +27,8 @@ using PrivateKey = std::unique_ptr<EVP_PKEY, PemDeleter>;
 [[nodiscard]] Result<std::vector<Certificate>> ReadCertificates(const std::string& path);
 // kInvalidArgument: the file has no private key, or the key is password-protected.
 [[nodiscard]] Result<PrivateKey> ReadPrivateKey(const std::string& path);
+
+// In seconds since 1970.
+[[nodiscard]] std::int64_t ExpiryOf(const X509& certificate);
 
 }  // namespace lockstep

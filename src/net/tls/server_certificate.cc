@@ -1,20 +1,19 @@
 #include "net/tls/server_certificate.h"
 
-#include <openssl/asn1.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
-#include <openssl/x509.h>
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
-#include <ctime>
 #include <string_view>
 #include <utility>
 
 #include "base/time_units.h"
 #include "net/tls/pem_file.h"
+#include "net/tls/trust.h"
 
 namespace lockstep {
 namespace {
@@ -39,13 +38,13 @@ int SelectHttpProtocol(SSL*, const unsigned char** chosen, unsigned char* chosen
   return SSL_TLSEXT_ERR_NOACK;
 }
 
-std::int64_t ExpiryTime(const SSL_CTX& settings) {
-  const X509* const own = SSL_CTX_get0_certificate(&settings);
-  std::tm end{};
-  if (own == nullptr || ASN1_TIME_to_tm(X509_get0_notAfter(own), &end) != 1) {
-    return 0;
+// A ticket of TLS 1.2 holds the session's secret, so a stolen ticket key would open past sessions.
+// OpenSSL calls this in every handshake, once it has chosen the version.
+int WithholdTls12Ticket(SSL* session, int*, void*) {
+  if (SSL_version(session) < TLS1_3_VERSION) {
+    SSL_set_options(session, SSL_OP_NO_TICKET);
   }
-  return timegm(&end);
+  return SSL_TLSEXT_ERR_NOACK;
 }
 
 // Returns an empty string if the file is readable.
@@ -100,7 +99,10 @@ Status ServerCertificate::LoadFiles() {
     ERR_clear_error();
     return InvalidFile(files_.key, "is not the key of " + files_.chain);
   }
-  SSL_CTX_set_min_proto_version(ssl, TLS1_3_VERSION);
+  SSL_CTX_set_min_proto_version(ssl, files_.allows_tls12 ? TLS1_2_VERSION : TLS1_3_VERSION);
+  SSL_CTX_set_cipher_list(ssl, kTls12Ciphers);
+  SSL_CTX_set_options(ssl, SSL_OP_NO_RENEGOTIATION);
+  SSL_CTX_set_tlsext_servername_callback(ssl, WithholdTls12Ticket);
   // Treat a close without close_notify like an ordinary EOF.
   SSL_CTX_set_options(ssl, SSL_OP_IGNORE_UNEXPECTED_EOF);
   SSL_CTX_set_mode(ssl, SSL_MODE_RELEASE_BUFFERS);
@@ -110,7 +112,11 @@ Status ServerCertificate::LoadFiles() {
   SSL_CTX_set_num_tickets(ssl, 1);
   SSL_CTX_set_alpn_select_cb(ssl, SelectHttpProtocol, nullptr);
   settings_ = std::move(settings);
-  expires_s_.store(ExpiryTime(*ssl));
+  std::int64_t expires_s = INT64_MAX;
+  for (const Certificate& certificate : chain) {
+    expires_s = std::min(expires_s, ExpiryOf(*certificate));
+  }
+  expires_s_.store(expires_s);
   return Status::Ok();
 }
 

@@ -1,7 +1,7 @@
 // A server's certificate and key, reloaded when their files change.
 //
 // One PEM file holds the chain, with the server's own certificate first; another holds the
-// unencrypted key. Sessions use TLS 1.3 and HTTP/1.1, nothing older. A session keeps the
+// unencrypted key. Sessions use HTTP/1.1 and TLS 1.3, or TLS 1.2 if allowed. A session keeps the
 // certificate that it started with.
 // Threads: not thread-safe, except for expires_s.
 #pragma once
@@ -22,6 +22,7 @@ namespace lockstep {
 struct CertificateFiles {
   std::string chain;
   std::string key;
+  bool allows_tls12 = false;
 
   // True if the server does not use TLS.
   [[nodiscard]] bool empty() const { return chain.empty() && key.empty(); }
@@ -44,7 +45,7 @@ class ServerCertificate {
   // while an operator has replaced only one of the two files.
   [[nodiscard]] Result<bool> ReloadIfChanged();
 
-  // When the server's own certificate expires, in seconds since 1970.
+  // When any certificate of the chain first expires, in seconds since 1970.
   [[nodiscard]] std::int64_t expires_s() const { return expires_s_.load(); }
 
  private:

@@ -1,4 +1,4 @@
-// One end of a TLS 1.3 connection over a non-blocking socket.
+// One end of a TLS connection over a non-blocking socket.
 //
 // Shape: owns OpenSSL's state but not the socket, which must outlive the session. Never blocks: it
 // buffers what the socket does not accept (one record, plus protocol messages) and sends that first

@@ -20,8 +20,6 @@ namespace lockstep {
 namespace {
 
 constexpr const char* kCertFileVariable = "SSL_CERT_FILE";
-// Like all ciphers of TLS 1.3, these have forward secrecy and authenticated encryption.
-constexpr const char* kTls12Ciphers = "ECDHE+AESGCM:ECDHE+CHACHA20";
 
 // File metadata that reveals a change.
 using Fingerprint = std::array<std::int64_t, 4>;

@@ -12,6 +12,9 @@
 
 namespace lockstep {
 
+// Like all ciphers of TLS 1.3, these have forward secrecy and authenticated encryption.
+inline constexpr const char* kTls12Ciphers = "ECDHE+AESGCM:ECDHE+CHACHA20";
+
 enum class ServerKind : std::uint8_t {
   // A server of this deployment. It must speak TLS 1.3.
   kOwn,

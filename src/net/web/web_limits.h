@@ -7,6 +7,9 @@
 
 namespace lockstep {
 
+inline constexpr std::int64_t kDefaultIdleTimeoutSeconds = 75;
+inline constexpr std::int64_t kMaxIdleTimeoutSeconds = 86'400;
+
 struct WebLimits {
   // ---- connections ----
   // Enough for 100,000 subscribers and some REST clients. WebServer lowers it to fit the process's
@@ -26,7 +29,7 @@ struct WebLimits {
   std::int64_t request_timeout_ns = 10'000'000'000;
   // The time between two requests. It exceeds the 60 s after which common clients and proxies close
   // idle connections, so that a request never races with this server's close.
-  std::int64_t idle_timeout_ns = 75'000'000'000;
+  std::int64_t idle_timeout_ns = kDefaultIdleTimeoutSeconds * 1'000'000'000;
   // A handler that has not responded after this time is considered broken.
   std::int64_t response_timeout_ns = 60'000'000'000;
   // The connection is closed if the peer accepts no response bytes for this long.

@@ -6,6 +6,7 @@
 
 #include "base/counter.h"
 #include "net/web/websocket_connection.h"
+#include "net/web_handler.h"
 
 namespace lockstep {
 namespace {
@@ -30,6 +31,29 @@ WebLoop::~WebLoop() = default;
 void WebLoop::StartTicking() {
   const std::chrono::nanoseconds interval(limits_.tick_ns);
   CheckDeadlinesEvery(std::chrono::ceil<std::chrono::milliseconds>(interval));
+}
+
+WebLoop::Connections WebLoop::WebSockets() const {
+  Connections all;
+  for (const auto& connection : connections()) {
+    if (auto websocket = std::dynamic_pointer_cast<WebSocketConnection>(connection)) {
+      all.push_back(std::move(websocket));
+    }
+  }
+  return all;
+}
+
+void WebLoop::AnnounceShutdown() {
+  is_ending_ = true;
+  for (const auto& websocket : WebSockets()) {
+    websocket->AnnounceShutdown();
+  }
+}
+
+void WebLoop::CloseWebSockets() {
+  for (const auto& websocket : WebSockets()) {
+    websocket->Close(kCloseServiceRestart, "the server is shutting down");
+  }
 }
 
 void WebLoop::CloseAll() {

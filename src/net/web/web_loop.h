@@ -40,6 +40,12 @@ class WebLoop final : public ConnectionTable {
   // Call on the loop thread.
   void StartTicking();
 
+  // Sends each WebSocket its shutdown notice, also those that open later.
+  void AnnounceShutdown();
+  [[nodiscard]] bool is_ending() const { return is_ending_; }
+  // Starts the closing handshake of each WebSocket.
+  void CloseWebSockets();
+
   // Call after the loop has stopped.
   void CloseAll();
 
@@ -74,6 +80,7 @@ class WebLoop final : public ConnectionTable {
  private:
   using Connections = std::vector<std::shared_ptr<WebSocketConnection>>;
 
+  [[nodiscard]] Connections WebSockets() const;
   void FlushPending();
   void SendBatched(SendBatch& batch);
 
@@ -88,6 +95,7 @@ class WebLoop final : public ConnectionTable {
   std::vector<std::unique_ptr<RequestParser>> spare_parsers_;
   std::string head_;
   HttpDate date_;
+  bool is_ending_ = false;
   std::size_t held_bytes_ = 0;
   std::size_t unchecked_backlog_bytes_ = 0;  // added since the last ShedBacklog
 };

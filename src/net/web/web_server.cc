@@ -20,6 +20,7 @@ Result<std::unique_ptr<WebServer>> WebServer::Start(const WebServerOptions& opti
 
 void WebServer::SetServing(bool serving) { impl_->SetServing(serving); }
 void WebServer::SetEnding() { impl_->SetEnding(); }
+void WebServer::CloseWebSockets() { impl_->CloseWebSockets(); }
 void WebServer::StopAccepting() { impl_->StopAccepting(); }
 std::uint16_t WebServer::port() const { return impl_->port(); }
 const WebCounters& WebServer::counters() const { return impl_->counters(); }

@@ -47,7 +47,7 @@ struct WebServerOptions {
   std::string address = "127.0.0.1";  // numeric, IPv4 or IPv6
   std::uint16_t port = 8080;          // 0: the system chooses
   WebLimits limits = {};
-  // If set, the port accepts only TLS 1.3. Changed files are reloaded.
+  // If set, the port accepts only TLS. Changed files are reloaded.
   CertificateFiles tls = {};
   // Requests from these peers are attributed to the client in X-Forwarded-For.
   TrustedProxies trusted_proxies = {};
@@ -93,9 +93,12 @@ class WebServer {
   // Threads: any.
   void SetServing(bool serving);
   // Call when the process is about to exit. Every response then carries "Connection: close", so
-  // that clients stop reusing their connections.
+  // that clients stop reusing their connections, and every WebSocket gets its ShutdownNotice.
   // Threads: any.
   void SetEnding();
+  // Closes all WebSockets with 1012, and waits for their peers, at most for WebLimits::linger_ns.
+  // Threads: any but the loops, which must still run.
+  void CloseWebSockets();
   // Refuses new connections from now on, so that a client knows that its request had no effect.
   // Existing connections stay open.
   // Threads: any.

@@ -1,7 +1,9 @@
 #include "net/web/web_server_impl.h"
 
 #include <algorithm>
+#include <chrono>
 #include <string_view>
+#include <thread>
 #include <utility>
 
 #include "base/clock.h"
@@ -98,13 +100,30 @@ Status WebServer::Impl::Listen() {
   return Status::Ok();
 }
 
-void WebServer::Impl::Run() {
+void WebServer::Impl::PostToEachLoop(void (WebLoop::*work)()) {
   for (const Loops* const loops : {&trading_, &streams_}) {
     for (const auto& loop : *loops) {
-      loop->thread().Post([&loop = *loop] { loop.StartTicking(); });
+      loop->thread().Post([&loop = *loop, work] { (loop.*work)(); });
     }
   }
+}
+
+void WebServer::Impl::Run() {
+  PostToEachLoop(&WebLoop::StartTicking);
   services_.trading.Post([this] { listener_->Start(); });
+}
+
+void WebServer::Impl::SetEnding() {
+  ending_.store(true, std::memory_order_relaxed);
+  PostToEachLoop(&WebLoop::AnnounceShutdown);
+}
+
+void WebServer::Impl::CloseWebSockets() {
+  PostToEachLoop(&WebLoop::CloseWebSockets);
+  const std::int64_t give_up_ns = SystemClock().MonotonicNs() + options_.limits.linger_ns;
+  while (counters_.websockets_open.load() != 0 && SystemClock().MonotonicNs() < give_up_ns) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
 }
 
 void WebServer::Impl::StopAccepting() {

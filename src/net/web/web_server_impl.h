@@ -26,7 +26,8 @@ class WebServer::Impl final : public HttpServices {
   Status Listen();
   void Run();
   void SetServing(bool serving) { serving_.store(serving, std::memory_order_relaxed); }
-  void SetEnding() { ending_.store(true, std::memory_order_relaxed); }
+  void SetEnding();
+  void CloseWebSockets();
   void StopAccepting();
   [[nodiscard]] std::uint16_t port() const { return listener_->port(); }
   [[nodiscard]] const WebCounters& counters() const { return counters_; }
@@ -60,6 +61,7 @@ class WebServer::Impl final : public HttpServices {
   using Loops = std::vector<std::unique_ptr<WebLoop>>;
 
   [[nodiscard]] Loops MakeLoops(IoThread& first, const std::vector<IoThread*>& more);
+  void PostToEachLoop(void (WebLoop::*work)());
   void OnAccepted(AcceptedSocket accepted);
   void Serve(AcceptedSocket accepted, WebLoop& loop);
 

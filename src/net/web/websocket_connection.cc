@@ -66,6 +66,8 @@ void WebSocketConnection::Start(UpgradedConnection upgraded) {
   }
   if (!session_) {
     BeginClose(WebSocketCode::kPolicy, "refused", State::kClosing);
+  } else if (loop_.is_ending()) {
+    AnnounceShutdown();
   }
   Flush();
   Read(std::move(upgraded.received));
@@ -348,6 +350,13 @@ void WebSocketConnection::Flush() {
 void WebSocketConnection::OnWritable() { Flush(); }
 
 // ---- closing ----
+
+void WebSocketConnection::AnnounceShutdown() {
+  if (std::string notice = session_ ? session_->ShutdownNotice(loop_.WallNs()) : "";
+      !notice.empty()) {
+    SendText(std::move(notice));
+  }
+}
 
 void WebSocketConnection::Close(std::uint16_t code, std::string_view reason) {
   BeginClose(static_cast<WebSocketCode>(code), reason, State::kClosing);

@@ -60,6 +60,7 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   void OnBatchSent(SendBatch::Outcome outcome);
   // Schedules a flush if a message may not wait beyond `write_ns`.
   void OnWriteTime(std::int64_t write_ns);
+  void AnnounceShutdown();
   void OnDeadline(std::int64_t now_ns) override;
   void CloseOnShutdown() override;
 

@@ -20,6 +20,7 @@
 #include "net/address.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/internal_addresses.h"
+#include "net/web/web_limits.h"
 #include "node/config/settings_file.h"
 #include "node/config/value_readers.h"
 #include "sequencer/aeron/jvm/aeron_jars.h"
@@ -208,6 +209,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
            [&config](std::int64_t value) { config.udp_feed.ttl = static_cast<int>(value); })},
       {"tls", "certificate", setting::Text(config.tls.chain)},
       {"tls", "key", setting::Text(config.tls.key)},
+      {"tls", "allow_tls12", setting::Flag(config.tls.allows_tls12)},
       {"tls", "ca", setting::Text(config.trusted_ca)},
       {"auth", "service", setting::Text(config.auth.service)},
       {"auth", "secret", setting::Text(config.auth.secret)},
@@ -282,6 +284,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
                        [&config](std::int64_t value) {
                          config.connections_per_address = static_cast<std::size_t>(value);
                        })},
+      {"limits", "idle_timeout_seconds", scaled(config.idle_timeout_s, 1, kMaxIdleTimeoutSeconds)},
       {"rings", "ingress_mib", setting::RingMebibytes(config.ingress_ring_bytes)},
       {"rings", "queries_mib", setting::RingMebibytes(config.query_ring_bytes)},
       {"rings", "events_mib", setting::RingMebibytes(config.event_ring_bytes)},

@@ -172,6 +172,7 @@ struct ExchangeConfig {
   bool rejects_unfilled_fok = false;  // -5021 instead of an expired futures order
   // Applies to the HTTP port. Behind an untrusted proxy, all clients count as one address.
   std::size_t connections_per_address = WebLimits().max_connections_per_address;
+  std::int64_t idle_timeout_s = kDefaultIdleTimeoutSeconds;  // of the HTTP port
   std::size_t ingress_ring_bytes = std::size_t{4} << 20U;
   std::size_t query_ring_bytes = std::size_t{1} << 20U;
   std::size_t event_ring_bytes = std::size_t{64} << 20U;

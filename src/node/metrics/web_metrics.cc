@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "net/tls/peer_certificates.h"
 #include "node/metrics/counter_metrics.h"
 
 namespace lockstep {
@@ -41,8 +42,19 @@ void AddWebMetrics(Metrics& metrics, const WebCounters& web) {
   add.Counter("tls_certificates_refused", "Changed certificate files that could not be loaded",
               web.tls_certificates_refused);
   add.Gauge("tls_certificate_expires_seconds",
-            "When the certificate expires, in seconds since 1970; 0: the port does not use TLS",
+            "Earliest expiry in the port's certificate chain, in seconds since 1970; 0: the port "
+            "does not use TLS",
             web.tls_certificate_expires_s);
+  metrics.AddGauges(
+      "lockstep_web_tls_peer_certificate_expires_seconds",
+      "Earliest expiry in the chain of a server that this process calls, in seconds since 1970",
+      [] {
+        Metrics::Series series;
+        for (const auto& [peer, expires_s] : PeerCertificateExpiries()) {
+          series.emplace_back(Metrics::Labels{{"peer", peer}}, static_cast<double>(expires_s));
+        }
+        return series;
+      });
 }
 
 }  // namespace lockstep

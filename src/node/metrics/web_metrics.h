@@ -1,4 +1,4 @@
-// The metrics of the HTTP and WebSocket port.
+// The metrics of the HTTP and WebSocket port, and of the certificates that the process depends on.
 #pragma once
 
 #include "net/web/metrics.h"

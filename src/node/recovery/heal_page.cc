@@ -9,6 +9,7 @@
 
 #include "base/logging.h"
 #include "net/web/response_head.h"
+#include "node/metrics/web_metrics.h"
 #include "node/services/service_setup.h"
 
 namespace lockstep {
@@ -30,7 +31,8 @@ HealPage::HealPage(const ExchangeConfig& config) {
                                      .tls = config.tls,
                                      .trusted_proxies = config.trusted_proxies,
                                      .internal_addresses = config.internal_addresses,
-                                     .connections_per_address = config.connections_per_address});
+                                     .connections_per_address = config.connections_per_address,
+                                     .idle_timeout_s = config.idle_timeout_s});
   Status status = options ? Status::Ok() : options.error();
   if (status.ok()) {
     auto web = WebServer::Start(*options,
@@ -43,7 +45,9 @@ HealPage::HealPage(const ExchangeConfig& config) {
     status = web ? Status::Ok() : web.error();
     web_ = web ? std::move(*web) : nullptr;
   }
-  if (!status.ok()) {
+  if (status.ok()) {
+    AddWebMetrics(metrics_, web_->counters());
+  } else {
     LogWarning("heal", "/metrics is not available meanwhile: {}", status.message());
   }
   loop_.Start();

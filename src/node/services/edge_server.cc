@@ -1,10 +1,12 @@
 #include "node/services/edge_server.h"
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -12,6 +14,7 @@
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/status.h"
+#include "base/time_units.h"
 #include "client/routing/demo_routes.h"
 #include "client/routing/partition_follower.h"
 #include "client/routing/partition_state.h"
@@ -28,6 +31,7 @@
 #include "net/web/web_server.h"
 #include "net/web_handler.h"
 #include "node/config/host_port.h"
+#include "node/metrics/web_metrics.h"
 #include "node/services/service_setup.h"
 #include "node/services/web_page.h"
 #include "services/edge/api_relay.h"
@@ -42,6 +46,9 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kStreamRequestsPerSecond = 50;
+// At a stop, the time for a WebSocket's client to move to another edge, and for requests in flight.
+constexpr std::int64_t kEdgeNoticeNs = kNsPerSecond;
+constexpr std::int64_t kEdgeDrainNs = 5 * kNsPerSecond;
 
 // Explains why the edge does not serve a path that a node does.
 class NotServed final : public HttpHandler {
@@ -138,6 +145,7 @@ Status EdgeServer::Run() {
     services.more_streams.push_back(&loops_[i]->stream);
   }
   LOCKSTEP_ASSIGN_OR_RETURN(web_, WebServer::Start(options, services, std::move(routes)));
+  AddWebMetrics(metrics_, web_->counters());
   upstream_.Start();
   for (const auto& loop : loops_) {
     loop->trading.Start();
@@ -193,15 +201,18 @@ void EdgeServer::AddClusterRoutes(std::vector<WebRoute>& routes) {
   }
 }
 
+std::size_t EdgeServer::RequestsInFlight() const {
+  std::size_t requests = 0;
+  for (const auto& loop : loops_) {
+    requests += loop->client.in_flight();
+  }
+  return requests;
+}
+
 void EdgeServer::AddMetrics() {
   metrics_.AddGauge("lockstep_edge_requests",
-                    "Requests forwarded to a cluster and awaiting a response", {}, [this] {
-                      std::size_t requests = 0;
-                      for (const auto& loop : loops_) {
-                        requests += loop->client.in_flight();
-                      }
-                      return static_cast<double>(requests);
-                    });
+                    "Requests forwarded to a cluster and awaiting a response", {},
+                    [this] { return static_cast<double>(RequestsInFlight()); });
   metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last responded",
                     {}, [this] { return static_cast<double>(follower_->AgeNs()) * 1e-9; });
 }
@@ -229,7 +240,25 @@ std::optional<std::string> EdgeServer::Trouble() const {
              : std::nullopt;
 }
 
+void EdgeServer::Drain() {
+  web_->StopAccepting();
+  web_->SetEnding();
+  const std::int64_t start_ns = clock_.MonotonicNs();
+  for (std::int64_t waited_ns = 0; waited_ns < kEdgeDrainNs;
+       waited_ns = clock_.MonotonicNs() - start_ns) {
+    if (RequestsInFlight() == 0 &&
+        (web_->counters().websockets_open.load() == 0 || waited_ns >= kEdgeNoticeNs)) {
+      break;
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  web_->CloseWebSockets();
+}
+
 EdgeServer::~EdgeServer() {
+  if (web_ != nullptr) {
+    Drain();
+  }
   if (follower_ != nullptr) {
     follower_->Stop();
   }

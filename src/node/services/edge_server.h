@@ -64,7 +64,9 @@ class EdgeServer {
   [[nodiscard]] Status Run();
   void SetState(const std::shared_ptr<const PartitionState>& state);
   void AddClusterRoutes(std::vector<WebRoute>& routes);
+  [[nodiscard]] std::size_t RequestsInFlight() const;
   void AddMetrics();
+  void Drain();
   // kInvalidArgument: an Auth service's address is invalid.
   [[nodiscard]] Status AddAuthRoutes(std::vector<WebRoute>& routes);
   // Reports that the edge cannot serve because it has no map yet.

@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "base/clock.h"
+#include "base/time_units.h"
 #include "node/config/host_port.h"
 #include "sequencer/directory_lock.h"
 
@@ -31,6 +32,7 @@ Result<WebServerOptions> ToWebOptions(const HttpPortOptions& place) {
   options.address = parsed.host;
   options.port = parsed.port;
   options.limits.max_connections_per_address = place.connections_per_address;
+  options.limits.idle_timeout_ns = place.idle_timeout_s * kNsPerSecond;
   options.tls = place.tls;
   options.trusted_proxies = place.trusted_proxies;
   options.allowed_origins = place.allowed_origins;

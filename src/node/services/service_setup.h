@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -33,6 +34,7 @@ struct HttpPortOptions {
   AllowedOrigins allowed_origins = {};        // origins whose pages may use the port
   InternalAddresses internal_addresses = {};  // who may read the metrics
   std::size_t connections_per_address = WebLimits().max_connections_per_address;
+  std::int64_t idle_timeout_s = kDefaultIdleTimeoutSeconds;
 };
 
 // May fail with kInvalidArgument.

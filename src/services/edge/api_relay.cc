@@ -21,6 +21,7 @@
 #include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/websocket_request.h"
+#include "gateway/streams/server_shutdown.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
 #include "protocol/text/json_reader.h"
@@ -67,10 +68,12 @@ std::string TimeoutResponse(const std::string& id, const std::string& cluster,
 
 class ApiRelay::Client final : public WebSocketSession {
  public:
-  Client(ApiRelay& owner, std::string path, bool allows_partial, WebSocketChannel& channel)
+  Client(ApiRelay& owner, std::string path, bool allows_partial, bool microseconds,
+         WebSocketChannel& channel)
       : owner_(owner),
         path_(std::move(path)),
         allows_partial_(allows_partial),
+        microseconds_(microseconds),
         channel_(&channel),
         alive_(std::make_shared<Client*>(this)) {
     owner_.clients_.insert(this);
@@ -113,6 +116,10 @@ class ApiRelay::Client final : public WebSocketSession {
       return Fund(request.id, parts.begin()->first, std::string(text), 0);
     }
     Send({.id = std::move(request.id), .may_follow = true}, parts);
+  }
+
+  [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
+    return ApiShutdownEvent(wall_ns, microseconds_);
   }
 
   [[nodiscard]] bool IsBackPressured() const override {
@@ -387,6 +394,9 @@ class ApiRelay::Client final : public WebSocketSession {
   }
 
   void OnUpstreamText(const std::string& cluster, const std::string& text) {
+    if (text.starts_with(kApiShutdownStart) && !is_subscribed_) {
+      return;  // this client's connection outlasts the node
+    }
     const ResponseHead head = ReadResponseHead(text);
     const auto found = std::ranges::find_if(pending_, [&](const PendingRequest& one) {
       return one.id == head.id && one.missing.contains(cluster);
@@ -457,6 +467,7 @@ class ApiRelay::Client final : public WebSocketSession {
   ApiRelay& owner_;
   const std::string path_;
   const bool allows_partial_;
+  const bool microseconds_;
   WebSocketChannel* channel_;  // null: the client has disconnected
   const std::shared_ptr<Client*> alive_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> upstreams_;    // by cluster
@@ -515,7 +526,10 @@ std::unique_ptr<WebSocketSession> ApiRelay::Open(const HttpRequest& request,
   const Parameter* const partial =
       options.AddUrlEncoded(request.query()) ? nullptr : options.Find("partial");
   const bool allows_partial = !is_whole_ || (partial != nullptr && partial->value == "true");
-  return std::make_unique<Client>(*this, TargetOf(request), allows_partial, channel);
+  const Parameter* const unit = options.Find("timeUnit");
+  const bool microseconds =
+      unit != nullptr && (unit->value == "MICROSECOND" || unit->value == "microsecond");
+  return std::make_unique<Client>(*this, TargetOf(request), allows_partial, microseconds, channel);
 }
 
 }  // namespace lockstep

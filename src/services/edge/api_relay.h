@@ -9,7 +9,7 @@
 // When a connection to a cluster closes:
 // - Outstanding requests fail with "execution status unknown".
 // - A client that has subscribed or logged on is then closed with 1012. Standard clients reconnect
-//   and resubscribe, as they do with a node.
+//   and resubscribe, as they do with a node. Only such a client gets the node's serverShutdown.
 //
 // A client is also closed with 1012 when a cluster that its subscription is missing recovers. A
 // cluster has recovered once a connection to its leader opens, so this needs no Coordinator.

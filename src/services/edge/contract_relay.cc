@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "gateway/streams/server_shutdown.h"
+#include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
 
 namespace lockstep {
@@ -12,8 +14,11 @@ namespace {
 class RelayedContractSession final : public WebSocketSession {
  public:
   RelayedContractSession(const ClusterSocket::Dependencies& deps, const std::string& cluster,
-                         std::string path, WebSocketChannel& channel)
+                         const HttpRequest& request, WebSocketChannel& channel)
       : upstream_loop_(deps.upstream.loop()),
+        is_api_(request.path().starts_with("/ws-fapi")),
+        is_combined_(ParseStreamPath(request.path(), request.query()).combined),
+        microseconds_(ParseStreamPath("/ws", request.query()).microseconds),
         client_(std::make_shared<WebSocketChannel*>(&channel)) {
     ClusterSocket::Events events;
     events.text = [client = client_](const std::string& text) {
@@ -35,7 +40,7 @@ class RelayedContractSession final : public WebSocketSession {
                          "the futures cluster is not serving this connection");
       }
     };
-    socket_ = std::make_shared<ClusterSocket>(deps, cluster, std::move(path),
+    socket_ = std::make_shared<ClusterSocket>(deps, cluster, TargetOf(request),
                                               std::string(channel.peer_address()),
                                               ClusterSocket::kConnectTimeoutNs, std::move(events));
     upstream_loop_.Post([socket = socket_] { socket->Connect(); });
@@ -47,6 +52,10 @@ class RelayedContractSession final : public WebSocketSession {
   void OnText(std::string_view text, std::int64_t /*received_ns*/) override {
     upstream_loop_.Post([socket = socket_, sent = std::string(text)] { socket->Send(sent); });
   }
+  [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
+    return is_api_ ? ApiShutdownEvent(wall_ns, microseconds_)
+                   : StreamShutdownEvent(wall_ns, is_combined_);
+  }
   void OnClosed() override {
     if (std::exchange(*client_, nullptr) != nullptr) {
       upstream_loop_.Post([socket = socket_] { socket->Close(); });
@@ -55,6 +64,9 @@ class RelayedContractSession final : public WebSocketSession {
 
  private:
   IoThread& upstream_loop_;
+  const bool is_api_;
+  const bool is_combined_;
+  const bool microseconds_;  // on the WebSocket API
   // Points to null once the client has closed; events may still arrive after that.
   const std::shared_ptr<WebSocketChannel*> client_;
   std::shared_ptr<ClusterSocket> socket_;
@@ -69,8 +81,7 @@ std::unique_ptr<WebSocketSession> ContractRelay::Open(const HttpRequest& request
   if (contract == nullptr) {
     return nullptr;
   }
-  return std::make_unique<RelayedContractSession>(deps_, contract->cluster, TargetOf(request),
-                                                  channel);
+  return std::make_unique<RelayedContractSession>(deps_, contract->cluster, request, channel);
 }
 
 }  // namespace lockstep

@@ -38,6 +38,9 @@ class TokenSession final : public WebSocketSession, public WebSocketChannel {
     relayed_->OnText(text, received_ns);
   }
   [[nodiscard]] bool IsBackPressured() const override { return relayed_->IsBackPressured(); }
+  [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
+    return relayed_->ShutdownNotice(wall_ns);
+  }
   void OnClosed() override { relayed_->OnClosed(); }
 
   void Send(WebSocketText message) override {

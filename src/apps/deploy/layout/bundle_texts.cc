@@ -2,10 +2,14 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <openssl/x509v3.h>
 #include <sodium.h>
 
+#include <algorithm>
 #include <array>
+#include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,6 +20,7 @@
 #include "auth/crypto/base64.h"
 #include "base/strings.h"
 #include "net/address.h"
+#include "net/tls/pem_file.h"
 
 namespace lockstep::setup {
 namespace {
@@ -36,12 +41,38 @@ std::string TargetGroup(const std::vector<std::string>& targets, const std::stri
                    cluster.empty() ? "" : "        labels: {cluster: \"" + cluster + "\"}\n");
 }
 
-std::string ScrapeJob(std::string_view job, const std::string& groups, bool has_tls) {
+std::string ScrapeJob(std::string_view job, const std::string& groups,
+                      std::string_view tls = "ca_file: ca.pem") {
   return groups.empty()
              ? ""
              : fmt::format("  - job_name: {}\n{}    static_configs:\n{}", job,
-                           has_tls ? "    scheme: https\n    tls_config: {ca_file: ca.pem}\n" : "",
+                           tls.empty()
+                               ? ""
+                               : fmt::format("    scheme: https\n    tls_config: {{{}}}\n", tls),
                            groups);
+}
+
+// The edges' own certificate rarely names their hosts. Returns a name that it is valid for, or an
+// empty one, with which Prometheus expects the host.
+std::string CertifiedEdgeName(const Layout& plan) {
+  const auto chain = ReadCertificates(plan.edge_certificate.path);
+  if (!plan.address.empty() || !chain) {
+    return plan.address;
+  }
+  const std::unique_ptr<GENERAL_NAMES, void (*)(GENERAL_NAMES*)> names(
+      static_cast<GENERAL_NAMES*>(
+          X509_get_ext_d2i(chain->front().get(), NID_subject_alt_name, nullptr, nullptr)),
+      GENERAL_NAMES_free);
+  for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
+    if (const GENERAL_NAME* const name = sk_GENERAL_NAME_value(names.get(), i);
+        name->type == GEN_DNS) {
+      std::string text(reinterpret_cast<const char*>(ASN1_STRING_get0_data(name->d.dNSName)),
+                       static_cast<std::size_t>(ASN1_STRING_length(name->d.dNSName)));
+      std::ranges::replace(text, '*', 'a');
+      return ParseRemoteHost(text).value_or("");
+    }
+  }
+  return {};
 }
 
 }  // namespace
@@ -127,6 +158,7 @@ StartLimitIntervalSec=0
 [Service]
 ExecStart=/bin/sh /etc/lockstep/find-peers.sh /etc/wireguard/lockstep.conf
 Restart=always
+RestartSec=1
 CapabilityBoundingSet=CAP_NET_ADMIN
 NoNewPrivileges=yes
 ProtectSystem=full
@@ -184,13 +216,15 @@ std::string PrometheusText(const Layout& plan) {
     }
   }
   std::vector<std::string> services;
+  std::vector<std::string> public_edges;
   std::vector<std::string> machines;
   for (const PlannedHost& host : plan.hosts) {
     for (const auto& [runs, port] : {std::pair(host.runs_auth, kAuthPort),
                                      {host.runs_coordinator, kCoordinatorPort},
                                      {host.runs_edge, kEdgePort}}) {
       if (runs) {
-        services.push_back(host.Url("", port));
+        const bool is_public = port == kEdgePort && !plan.edge_certificate.path.empty();
+        (is_public ? public_edges : services).push_back(host.Url("", port));
       }
     }
     machines.push_back(host.Url("", kNodeExporterPort));
@@ -207,13 +241,14 @@ alerting:
     - static_configs:
         - targets: ["127.0.0.1:9093"]
 scrape_configs:
-)" + ScrapeJob("lockstep", members, true) +
-         ScrapeJob("lockstep-standby", standbys, true) +
+)" + ScrapeJob("lockstep", members) +
+         ScrapeJob("lockstep-standby", standbys) +
          ScrapeJob("lockstep-services",
                    TargetGroup(services) + TargetGroup(backups) +
-                       (backups.empty() ? "" : "        labels: {__scheme__: http}\n"),
-                   true) +
-         ScrapeJob("machines", TargetGroup(machines), false);
+                       (backups.empty() ? "" : "        labels: {__scheme__: http}\n")) +
+         ScrapeJob("lockstep-edges", TargetGroup(public_edges),
+                   fmt::format("server_name: \"{}\"", CertifiedEdgeName(plan))) +
+         ScrapeJob("machines", TargetGroup(machines), "");
 }
 
 std::string NodeDropIn() {
@@ -235,9 +270,15 @@ StartLimitIntervalSec=0
 [Service]
 ExecStartPre=/usr/sbin/nft -f /etc/lockstep/firewall.nft
 # If the kernel has no WireGuard, wg-quick starts wireguard-go. These settings restart that process
-# after a crash, and keep other work from delaying the members' heartbeats.
+# whenever it ends, and keep other work from delaying the members' heartbeats. With the kernel's
+# WireGuard, sleep stands in for the process.
 Type=forking
-Restart=on-failure
+RemainAfterExit=no
+ExecStart=
+ExecStart=/bin/sh -ec 'trap "" HUP USR1 USR2 ALRM; wg-quick up %i; [ -S /run/wireguard/%i.sock ] || { sleep infinity & }'
+# After a crash, systemd skips ExecStop.
+ExecStopPost=-/bin/ip link delete %i
+Restart=always
 RestartSec=1
 Nice=-10
 )";

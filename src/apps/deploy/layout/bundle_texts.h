@@ -1,5 +1,5 @@
 // The files for a node's tunnel, firewall and units, and for Prometheus.
-// Threads: pure functions.
+// Threads: any.
 #pragma once
 
 #include <cstddef>
@@ -33,6 +33,7 @@ inline constexpr char kNamedEndpointMark[] = "#Named ";
 [[nodiscard]] std::string PeerFinderScript();
 [[nodiscard]] std::string PeerFinderUnit();
 [[nodiscard]] std::string FirewallText(const Layout& plan);
+// Reads the file of `edge_certificate`.
 [[nodiscard]] std::string PrometheusText(const Layout& plan);
 
 // Drop-in files for systemd units.

@@ -121,6 +121,8 @@ struct Layout {
   std::optional<bool> whole_responses;  // likewise
   bool has_limits_of_rules_10 = true;   // false: the hosts were set up without them, and stay so
   bool encrypts_backups = true;
+  bool allows_tls12 = false;
+  std::int64_t idle_timeout_s = 0;              // 0: the default
   std::vector<std::string> internal_addresses;  // besides the loopback addresses
   std::vector<std::string> trusted_proxies;     // besides the edges and Coordinators
   std::string address;                          // the name that all edges share; empty: none

@@ -18,6 +18,7 @@
 #include "base/status.h"
 #include "client/routing/partition_map.h"
 #include "net/web/trusted_proxies.h"
+#include "net/web/web_limits.h"
 #include "node/config/settings_file.h"
 #include "protocol/decimal.h"
 
@@ -80,6 +81,10 @@ void ReadExchange(const TableReader& top, Layout& layout) {
     top.Fail("separate_duties", "with strict = false, the nodes have no [operators] settings");
   }
   layout.encrypts_backups = top.Flag("encrypt_backups", true);
+  layout.allows_tls12 = top.Flag("allow_tls12", false);
+  if (top.Find("idle_timeout_seconds") != nullptr) {
+    layout.idle_timeout_s = top.Number("idle_timeout_seconds", 1, kMaxIdleTimeoutSeconds);
+  }
   layout.internal_addresses = AddressesIn(top, "internal_addresses");
   layout.trusted_proxies = AddressesIn(top, "trusted_proxies");
   if (!layout.is_strict && !layout.internal_addresses.empty()) {
@@ -278,12 +283,13 @@ Status ReadParts(const TableReader& top, Layout& layout) {
 
 Result<Layout> ParseLayout(const toml::table& document) {
   Status problem;
-  const TableReader top(document,
-                        {"address", "edges", "edge_certificate", "edge_key", "auth", "coordinators",
-                         "internal_addresses", "trusted_proxies", "closed", "strict",
-                         "separate_duties", "whole_responses", "jumbo_frames", "encrypt_backups",
-                         "tunnel_network", "secrets", "clusters", "markets"},
-                        problem);
+  const TableReader top(
+      document, {"address",        "edges",           "edge_certificate",   "edge_key",
+                 "auth",           "coordinators",    "internal_addresses", "trusted_proxies",
+                 "closed",         "strict",          "separate_duties",    "whole_responses",
+                 "jumbo_frames",   "encrypt_backups", "allow_tls12",        "idle_timeout_seconds",
+                 "tunnel_network", "secrets",         "clusters",           "markets"},
+      problem);
   Layout layout;
   top.Note(ReadParts(top, layout));
   LOCKSTEP_RETURN_IF_ERROR(problem);

@@ -107,7 +107,7 @@ reject_unfilled_fok = true
 certificate = "/etc/lockstep/chain.pem"
 key = "/etc/lockstep/key.pem"
 ca = "/etc/lockstep/ca.pem"
-
+{}{}
 [auth]
 service = "{}"
 secret = "/etc/lockstep/feed.secret"
@@ -115,6 +115,10 @@ secret = "/etc/lockstep/feed.secret"
       own.Role(), own.cluster, kRestPort, kBinaryPort,
       SettingLine("trusted_proxies", TrustedProxiesOf(layout)),
       layout.is_strict ? StrictSections(layout) : "",
+      layout.allows_tls12 ? "allow_tls12 = true\n" : "",
+      layout.idle_timeout_s == 0
+          ? ""
+          : fmt::format("\n[limits]\nidle_timeout_seconds = {}\n", layout.idle_timeout_s),
       ServicesOf(layout, own, &PlannedHost::runs_auth, kAuthPort));
   if (layout.HasCoordinators()) {
     text += "\n[coordinator]\n" +

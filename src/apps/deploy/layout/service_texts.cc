@@ -18,6 +18,13 @@ std::string IfStrict(const Layout& layout, const std::string& options) {
   return layout.is_strict ? options + " --internal-addresses " + InternalAddressesOf(layout) : "";
 }
 
+std::string PortOptionsOf(const Layout& layout) {
+  return (layout.allows_tls12 ? " --allow-tls12" : "") +
+         (layout.idle_timeout_s == 0
+              ? ""
+              : fmt::format(" --idle-timeout-seconds {}", layout.idle_timeout_s));
+}
+
 }  // namespace
 
 std::string InternalAddressesOf(const Layout& layout) {
@@ -72,7 +79,7 @@ ExecStart=/usr/bin/lockstep {}auth --data /var/lib/lockstep-auth serve --listen 
       own.cluster == layout.home() ? "" : "--ca /etc/lockstep/ca.pem ", kAuthPort,
       layout.is_closed ? " --closed" : "", layout.SeparatesDuties() ? " --separate-duties" : "",
       IfStrict(layout, " --require-signed-routes --changes-per-hour 1000 --disk-reserve-mib 1024"),
-      ProxiesOption(layout));
+      ProxiesOption(layout) + PortOptionsOf(layout));
 }
 
 std::string CoordinatorDropIn(const Layout& layout, const PlannedHost& own) {
@@ -86,7 +93,7 @@ ExecStart=/usr/bin/lockstep --ca /etc/lockstep/ca.pem coordinator --data /var/li
 )",
                      kCoordinatorPort, HomeNodesOf(layout, own),
                      ServicesOf(layout, own, &PlannedHost::runs_auth, kAuthPort),
-                     IfStrict(layout, " --require-signed-routes"));
+                     IfStrict(layout, " --require-signed-routes") + PortOptionsOf(layout));
 }
 
 std::string EdgeDropIn(const Layout& layout, const PlannedHost& own) {
@@ -101,7 +108,7 @@ ExecStart=/usr/bin/lockstep --ca /etc/lockstep/ca.pem edge --listen :{} --map /v
 )",
       kEdgePort, ServicesOf(layout, own, &PlannedHost::runs_coordinator, kCoordinatorPort),
       ServicesOf(layout, own, &PlannedHost::runs_auth, kAuthPort),
-      IfStrict(layout, " --share-market-streams") +
+      IfStrict(layout, " --share-market-streams") + PortOptionsOf(layout) +
           (layout.whole_responses.value_or(layout.is_strict) ? " --whole-responses" : ""),
       layout.trusted_proxies.empty()
           ? ""

@@ -13,6 +13,7 @@
 #include "gateway/binance/listen_keys/futures_user_events.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "gateway/shares/session_share.h"
+#include "gateway/streams/server_shutdown.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
 #include "protocol/text/json_writer.h"
@@ -92,6 +93,9 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
       }
     }
     channel_.SendText(StreamResultText(ResultOf(request->method), request->id));
+  }
+  [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
+    return StreamShutdownEvent(wall_ns, is_wrapped_);
   }
   void OnClosed() override {
     owner_.listeners_.erase(this);

@@ -7,6 +7,7 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <expected>
 #include <iterator>
 #include <string>
@@ -17,6 +18,7 @@
 
 #include "base/clock.h"
 #include "base/time_units.h"
+#include "net/tls/peer_certificates.h"
 #include "net/tls/trust.h"
 #include "recovery/backup/store/s3_settings.h"
 #include "recovery/backup/store/s3_signature.h"
@@ -219,6 +221,9 @@ class S3Store final : public ObjectStore {
     set(CURLOPT_TIMEOUT, timeout_s);
     set(CURLOPT_LOW_SPEED_LIMIT, 1L);
     set(CURLOPT_LOW_SPEED_TIME, kS3StallSeconds);
+    set(CURLOPT_CERTINFO, 1L);
+    set(CURLOPT_SSL_SESSIONID_CACHE, 0L);  // a resumed session shows no certificate
+    set(CURLOPT_MAXLIFETIME_CONN, long{kTlsConnectionLifeNs / kNsPerSecond});
     set(CURLOPT_WRITEFUNCTION, &AppendS3Body);
     set(CURLOPT_WRITEDATA, &response.body);
     // The release archive's libcurl does not know where this system keeps its CAs.
@@ -234,8 +239,28 @@ class S3Store final : public ObjectStore {
     if (result == CURLE_OK) {
       result = curl_easy_perform(curl_.get());
       curl_easy_getinfo(curl_.get(), CURLINFO_RESPONSE_CODE, &response.status);
+      NoteCertificates();
     }
     return result;
+  }
+
+  // libcurl lists the certificates that the server sent, if the last request had a handshake.
+  void NoteCertificates() {
+    constexpr std::string_view kExpiry = "Expire date:";
+    curl_certinfo* chain = nullptr;
+    curl_easy_getinfo(curl_.get(), CURLINFO_CERTINFO, &chain);
+    std::int64_t expires_s = INT64_MAX;
+    for (int i = 0; chain != nullptr && i < chain->num_of_certs; ++i) {
+      for (const curl_slist* field = chain->certinfo[i]; field != nullptr; field = field->next) {
+        if (std::string_view(field->data).starts_with(kExpiry)) {
+          expires_s = std::min<std::int64_t>(expires_s,
+                                             curl_getdate(field->data + kExpiry.size(), nullptr));
+        }
+      }
+    }
+    if (expires_s != INT64_MAX) {
+      NotePeerCertificate(settings_.origin, expires_s);
+    }
   }
 
   const StoreAccess access_;
