@@ -146,6 +146,8 @@ class HistoryRecorder final : public History, public SessionHistory {
   [[nodiscard]] std::int64_t durable_position() const { return writer_.durable_position(); }
   // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const { return writer_.Problem(); }
+  // Whether a disk error has stopped the recording, and the disk works again.
+  [[nodiscard]] bool NeedsRestart() const { return writer_.NeedsRestart(); }
   // Returns kCorruption if stored rows were unreadable or history belongs to another log.
   [[nodiscard]] Status Damage() const;
   // Empty if history has every entry since the start of the log.

@@ -147,6 +147,11 @@ Status HistoryWriter::Problem() const {
   return loss_.ok() ? write_failure_ : loss_;
 }
 
+bool HistoryWriter::NeedsRestart() const {
+  const std::lock_guard lock(problem_mutex_);
+  return loss_.code() == StatusCode::kIoError && write_failure_.ok();
+}
+
 bool HistoryWriter::HasStoppedRecording() const {
   return lost_.load() && backlog_.Empty() && block_offset_ == block_.size() &&
          (row_writer_.in_entry() || !row_writer_.HasPending());

@@ -94,6 +94,7 @@ class HistoryWriter {
   }
   // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
+  [[nodiscard]] bool NeedsRestart() const;
   [[nodiscard]] bool HasProblem() const { return lost_.load() || has_write_failure_.load(); }
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return row_writer_.first_gap(); }
   [[nodiscard]] const HistoryTrail& trail() const { return trail_; }

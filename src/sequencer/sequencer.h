@@ -117,10 +117,11 @@ class Sequencer {
   // Position of the newest snapshot that was written, read back and verified; 0: none.
   [[nodiscard]] virtual std::int64_t snapshot_position() const = 0;
   // True while no entry is accepted. This is permanent after a failed write or sync, but clears
-  // when a full disk has space again.
-  [[nodiscard]] virtual bool storage_failed() const = 0;
+  // when a full disk has space again. Only a journal has this state: a cluster's member exits, and a
+  // standby lags while it tries again.
+  [[nodiscard]] virtual bool storage_failed() const { return false; }
   // The human-readable reason: file, call and errno. Empty while storage works.
-  [[nodiscard]] virtual std::string StorageError() const = 0;
+  [[nodiscard]] virtual std::string StorageError() const { return {}; }
 };
 
 }  // namespace lockstep

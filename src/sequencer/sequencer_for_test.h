@@ -59,7 +59,6 @@ class MemorySequencer final : public Sequencer {
   [[nodiscard]] bool storage_failed() const override {
     return refuse == AppendError::kStorageFailed;
   }
-  [[nodiscard]] std::string StorageError() const override { return {}; }
 
  private:
   static std::int64_t PositionOf(std::size_t count) {

@@ -10,11 +10,13 @@
 #include <vector>
 
 #include "base/digest_trail.h"
+#include "base/exit_codes.h"
 #include "testing/support/public_trades.h"
 
 namespace lockstep::testing_system {
 
 void FaultTest::MakeHosts(LocalClusterOptions options, FaultSetup setup) {
+  calls_ = std::make_unique<FailingCalls>(directory());
   auto network = PrivateNetwork::Make(options.members + (setup.standby ? 1 : 0));
   if (!network) {
     GTEST_SKIP() << "cannot create hosts: " << network.error().message();
@@ -132,6 +134,29 @@ void FaultTest::Starve(int member, std::chrono::milliseconds time) {
   }
 }
 
+bool FaultTest::FailDisk(int host, const std::string& fault, const std::string& files,
+                         std::chrono::milliseconds time) {
+  const std::string data =
+      host < cluster().size() ? cluster().data_directory(host) : standby_->data_directory();
+  const auto errors = [&] { return disks_->FailedWrites(host) + calls_->failures(); };
+  const int before = errors();
+  const auto began = std::chrono::steady_clock::now();
+  EXPECT_TRUE(fault == kDevice ? disks_->FailWrites(host).ok()
+                               : calls_->Begin(fault, data + "/" + files).ok());
+  // A node may have nothing to write to these files.
+  while (std::chrono::steady_clock::now() - began <
+         (errors() == before ? std::chrono::seconds(3) : time)) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    if (fault == kDevice) {
+      disks_->WriteBack(host);
+    }
+    SuperviseHost(host);
+  }
+  calls_->End();
+  EXPECT_TRUE(disks_->AcceptWrites(host).ok());
+  return errors() != before;
+}
+
 void FaultTest::ExpectNoFalseAlarm() {
   for (const NodeLine& line : cluster().Lines()) {
     EXPECT_FALSE(line.text.contains("which was set") || line.text.contains("history differs"))
@@ -165,12 +190,23 @@ std::string FaultTest::AwaitHeld(int member, const std::string& reason) {
 }
 
 void FaultTest::Supervise() {
-  for (int member = 0; member < cluster().size(); ++member) {
-    if (cluster().HasExited(member)) {
-      fmt::print("node {} has exited; restarting it\n", member);
-      Start(member);
-    }
+  for (int host = 0; host < cluster().size() + (standby_ == nullptr ? 0 : 1); ++host) {
+    SuperviseHost(host);
   }
+}
+
+void FaultTest::SuperviseHost(int host) {
+  const bool is_member = host < cluster().size();
+  if (is_member ? !cluster().HasExited(host) : !standby_->HasExited()) {
+    return;
+  }
+  const int code = (is_member ? cluster().AwaitExit(host) : standby_->AwaitExit()).value_or(0);
+  fmt::print("node {} has exited with code {}; restarting it\n", host, code);
+  EXPECT_TRUE(code != 0 && code != kExitBadInput && code != kExitDiverged &&
+              code != kExitNeedsReseed)
+      << "systemd would not restart node " << host << " after exit code " << code;
+  const Status started = is_member ? cluster().Start(host) : standby_->Start();
+  EXPECT_TRUE(started.ok()) << started.message();
 }
 
 std::chrono::milliseconds FaultTest::AwaitTrading(std::uint64_t commands) {
@@ -202,10 +238,11 @@ void FaultTest::CompareStandby() {
         return true;
       }
     }
-    return standby_->HasExited();
+    Supervise();
+    return HasFailure();
   })) << "the standby has not reached position "
       << end->position;
-  ASSERT_FALSE(standby_->HasExited());
+  ASSERT_FALSE(HasFailure());
   EXPECT_EQ(own.digest, digests[own.position]) << "at position " << own.position;
 
   const auto expected = LedgerTrades();

@@ -3,9 +3,11 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
+#include "testing/faults/failing_calls.h"
 #include "testing/faults/fault_standby.h"
 #include "testing/faults/power_disks.h"
 #include "testing/faults/slow_links.h"
@@ -45,6 +47,11 @@ class FaultTest : public OperationsTest {
   void LoseDisk(int member);
   // Limits the node to 5 % of its CPU time, and returns after `time`.
   void Starve(int member, std::chrono::milliseconds time);
+  // Disk errors on a host, until one has occurred and `time` has passed. Only a supervisor touches
+  // the node. `fault` is a kind of FailingCalls, or kDevice. Returns false if no error has occurred.
+  bool FailDisk(int host, const std::string& fault, const std::string& files,
+                std::chrono::milliseconds time);
+  static constexpr char kDevice[] = "device";
   // No test of this suite sets a clock, and no history differs without a planted fault.
   void ExpectNoFalseAlarm();
 
@@ -52,14 +59,16 @@ class FaultTest : public OperationsTest {
   void AwaitCompleteLogs();
   // Waits until the node reports `reason` for not joining, and returns the full report.
   std::string AwaitHeld(int member, const std::string& reason);
-  // Restarts the nodes that have exited, as a supervisor would.
+  // Restarts the nodes and the standby if they have exited, as their systemd unit would.
   void Supervise();
+  void SuperviseHost(int host);
   // Waits for `commands` more acknowledgements, restarting nodes that exit. Returns the time taken.
   std::chrono::milliseconds AwaitTrading(std::uint64_t commands = 20);
   // Call this after StopAndCompare: the standby must reach the cluster's digest and trade history.
   void CompareStandby();
 
  private:
+  std::unique_ptr<FailingCalls> calls_;
   std::unique_ptr<PrivateNetwork> network_;
   std::unique_ptr<SlowLinks> links_;
   std::unique_ptr<PowerDisks> disks_;

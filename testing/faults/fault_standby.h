@@ -29,6 +29,8 @@ class FaultStandby {
   [[nodiscard]] Status Start();
   void Kill() { node_.reset(); }
   [[nodiscard]] bool HasExited() const { return node_ != nullptr && !node_->is_running(); }
+  // Requires HasExited.
+  [[nodiscard]] Result<int> AwaitExit() { return node_->AwaitExit(60'000); }
 
   // Returns nullopt if the standby does not respond.
   [[nodiscard]] std::optional<NodeStatus> FetchStatus() const;

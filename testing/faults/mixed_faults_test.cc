@@ -48,14 +48,13 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   void RunRounds(const std::function<void()>& after_each_fault);
 
   void BeginFault() {
-    // Faults on the leader are more interesting, so favour the leader.
-    const int member = OneOf(2) == 0 ? AnyMember() : cluster().Leader().value_or(0);
+    const int member = ChooseMember();
     const std::array kinds = {
         &MixedFaultsTest::CutOff,    &MixedFaultsTest::DropPackets, &MixedFaultsTest::DropPackets,
         &MixedFaultsTest::Delay,     &MixedFaultsTest::Pause,       &MixedFaultsTest::Kill,
         &MixedFaultsTest::CutPower,  &MixedFaultsTest::BreakDisk,   &MixedFaultsTest::EmptyDisk,
         &MixedFaultsTest::DamageOne, &MixedFaultsTest::DamageOne,   &MixedFaultsTest::StallDisk,
-        &MixedFaultsTest::StarveOne};
+        &MixedFaultsTest::StarveOne, &MixedFaultsTest::FailOne,     &MixedFaultsTest::FailOne};
     Burst();
     const std::string fault = (this->*kinds[OneOf(kinds.size())])(member);
     fmt::print("{} ms, node {}: {}\n", NowMs(), member, fault);
@@ -96,6 +95,23 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     AwaitTrading(1);
     AwaitCompleteLogs();
   }
+
+  // Errors that pass: of the device, or of the writes or syncs of some files. Returns false if the
+  // node has met none.
+  bool FailDiskOf(int host) {
+    const std::array<const char*, 5> faults = {kDevice, kDevice, FailingCalls::kWrites,
+                                               FailingCalls::kSyncs, FailingCalls::kBoth};
+    const std::array files = {"*", "*", "archive/*", "cluster/*", "history/*", "snapshots/*"};
+    const std::string fault = faults[OneOf(faults.size())];
+    const std::string where = fault == kDevice ? "*" : files[OneOf(files.size())];
+    const bool has_failed = FailDisk(host, fault, where, milliseconds(300 + OneOf(2'500)));
+    fmt::print("{} ms, node {}: {} of {}: {}\n", NowMs(), host, fault, where,
+               has_failed ? "disk errors" : "unused");
+    return has_failed;
+  }
+
+  // Faults on the leader are more interesting, so favour the leader.
+  int ChooseMember() { return OneOf(2) == 0 ? AnyMember() : cluster().Leader().value_or(0); }
 
   std::size_t OneOf(std::size_t count) { return random_() % count; }
 
@@ -170,6 +186,14 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     return "its disk was slow";
   }
 
+  std::string FailOne(int member) {
+    if (broken_.contains(member) || paused_.contains(member) || stopped_.contains(member)) {
+      return "writes nothing";
+    }
+    FailDiskOf(member);
+    return "its disk works again";
+  }
+
   std::string Kill(int member) {
     cluster().Kill(member);
     paused_.erase(member);
@@ -236,6 +260,9 @@ void MixedFaultsTest::RunRounds(const std::function<void()>& after_each_fault) {
   WebClients web(directory());
   ASSERT_NO_FATAL_FAILURE(web.Start(cluster(), keys().taker));
   for (int round = 0; round < kRounds && !HasFailure(); ++round) {
+    // Every seed has disk errors.
+    while (round == GetParam() % kRounds && !FailDiskOf(ChooseMember()) && !HasFailure()) {
+    }
     for (std::size_t faults = 1 + OneOf(kMaxFaultsPerRound); faults > 0; --faults) {
       BeginFault();
       after_each_fault();
@@ -244,7 +271,7 @@ void MixedFaultsTest::RunRounds(const std::function<void()>& after_each_fault) {
     fmt::print("trading after {} ms\n", AwaitTrading(1).count());
     ASSERT_NO_FATAL_FAILURE(AwaitCompleteLogs());
   }
-  if (syncs_ && OneOf(2) == 0) {
+  if (syncs_) {
     ASSERT_NO_FATAL_FAILURE(BlackOut());
   }
   AwaitTrading();
@@ -264,8 +291,9 @@ class MixedFaultsAtTwoSitesTest : public MixedFaultsTest {
   void SetUp() override { StartSeed({.wireguard = true, .standby = true}); }
 
   void DisturbStandby() {
-    EXPECT_FALSE(standby().HasExited());
     const int host = cluster().size();
+    EXPECT_TRUE(has_had_errors_ || !standby().HasExited());
+    SuperviseHost(host);
     switch (OneOf(6)) {
       case 0:
         fmt::print("the standby is cut off\n");
@@ -281,11 +309,18 @@ class MixedFaultsAtTwoSitesTest : public MixedFaultsTest {
         standby().Kill();
         EXPECT_TRUE(disks().RestorePower(host).ok());
         break;
+      case 3:
+      case 4:
+        has_had_errors_ = FailDiskOf(host) || has_had_errors_;
+        return;
       default:
-        break;
+        return;
     }
     EXPECT_TRUE(standby().Start().ok());
   }
+
+ private:
+  bool has_had_errors_ = false;
 };
 
 TEST_P(MixedFaultsAtTwoSitesTest, NothingIsLost) {

@@ -5,6 +5,9 @@
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/sysmacros.h>
 
 #include <cerrno>
 #include <chrono>
@@ -13,6 +16,9 @@
 #include <cstdlib>
 #include <cstring>
 #include <expected>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
 #include <thread>
 
 #include "base/os/posix_file.h"
@@ -35,7 +41,7 @@ Status Shell(const std::string& command) {
 }
 
 Status MountImage(const std::string& path) {
-  return Shell(fmt::format("mount -n -o loop,noinit_itable '{0}.image' '{0}'", path));
+  return Shell(fmt::format("mount -n -o loop,noinit_itable '{0}.store/image' '{0}'", path));
 }
 
 }  // namespace
@@ -47,10 +53,12 @@ Result<std::unique_ptr<PowerDisks>> PowerDisks::Make(const std::vector<std::stri
   }
   std::unique_ptr<PowerDisks> disks(new PowerDisks());
   for (const std::string& path : paths) {
+    // The tables, directories and journal are in the allocated part, where no write fails.
     Status status =
-        Shell(fmt::format("mkdir -p '{0}' && truncate -s 2G '{0}.image' && "
-                          "mke2fs -t ext4 -q -b 4096 -N 4096 -J size=16 -E lazy_journal_init=1 "
-                          "'{0}.image'",
+        Shell(fmt::format("mkdir -p '{0}' '{0}.store' && mount -n -t tmpfs -o size=2G store "
+                          "'{0}.store' && cd '{0}.store' && truncate -s 2G image && "
+                          "mke2fs -t ext4 -q -b 4096 -N 4096 -J size=16,location=8M "
+                          "-E lazy_journal_init=1 image && fallocate -l 25M image",
                           path));
     status = status.ok() ? MountImage(path) : status;
     if (!status.ok()) {
@@ -66,6 +74,7 @@ PowerDisks::~PowerDisks() {
     // Cut the power, so that the unmount does not flush data that nobody will read.
     [[maybe_unused]] const Status ignored = CutPower(static_cast<int>(disk));
     umount2(paths_[disk].c_str(), MNT_DETACH);
+    umount2((paths_[disk] + ".store").c_str(), MNT_DETACH);
   }
 }
 
@@ -87,6 +96,48 @@ Status PowerDisks::Stall(int disk, std::chrono::milliseconds time) const {
   return Shell(
       fmt::format("setsid -w sh -c \"fsfreeze -f '{0}' && sleep {1}e-3 && fsfreeze -u '{0}'\"",
                   paths_[static_cast<std::size_t>(disk)], time.count()));
+}
+
+Status PowerDisks::FailWrites(int disk) const {
+  const std::string store = paths_[static_cast<std::size_t>(disk)] + ".store";
+  // The new size is refused if the image has grown meanwhile.
+  for (struct statvfs space{}; statvfs(store.c_str(), &space) == 0;) {
+    const std::string size = fmt::format("nr_blocks={}", space.f_blocks - space.f_bfree);
+    if (mount(nullptr, store.c_str(), nullptr, MS_REMOUNT, size.c_str()) == 0) {
+      return Status::Ok();
+    }
+    if (errno != EINVAL) {
+      break;
+    }
+  }
+  return DiskFailure(store);
+}
+
+Status PowerDisks::AcceptWrites(int disk) const {
+  const std::string store = paths_[static_cast<std::size_t>(disk)] + ".store";
+  return mount(nullptr, store.c_str(), nullptr, MS_REMOUNT, "size=2G") == 0 ? Status::Ok()
+                                                                            : DiskFailure(store);
+}
+
+void PowerDisks::WriteBack(int disk) const {
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator
+           at(paths_[static_cast<std::size_t>(disk)], error),
+       end;
+       !error && at != end; at.increment(error)) {
+    if (const auto file = OpenFile(at->path(), O_RDONLY)) {
+      sync_file_range(file->get(), 0, 0, SYNC_FILE_RANGE_WRITE);
+    }
+  }
+}
+
+int PowerDisks::FailedWrites(int disk) const {
+  struct stat about{};
+  int count = 0;
+  if (stat(paths_[static_cast<std::size_t>(disk)].c_str(), &about) == 0) {
+    std::ifstream(fmt::format("/sys/fs/ext4/loop{}/warning_count", minor(about.st_dev))) >> count;
+  }
+  return count;
 }
 
 Status PowerDisks::RestorePower(int disk) const {

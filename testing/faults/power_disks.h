@@ -1,4 +1,4 @@
-// A disk that can lose power, for each node's data directory: ext4 on a loop device.
+// A disk that can lose power or refuse writes, for each node's data directory: ext4 on a loop device.
 //
 // The mounts are in a mount namespace that the creating thread enters. They disappear with the last
 // process in the namespace, however the test ends.
@@ -15,8 +15,8 @@ namespace lockstep::testing_system {
 
 class PowerDisks {
  public:
-  // Mounts a disk at each path, with the image file next to it. kUnavailable: this machine does not
-  // allow the mounts.
+  // Mounts a disk at each path, with its image in memory. kUnavailable: this machine does not allow
+  // the mounts.
   [[nodiscard]] static Result<std::unique_ptr<PowerDisks>> Make(
       const std::vector<std::string>& paths);
   ~PowerDisks();
@@ -29,6 +29,14 @@ class PowerDisks {
   [[nodiscard]] Status CutPower(int disk) const;
   // Blocks all writes, and returns after `time`.
   [[nodiscard]] Status Stall(int disk, std::chrono::milliseconds time) const;
+  // The device fails every write to a data block that it has never held, like a thin volume whose
+  // pool is full. The file system survives, and Linux marks the unwritten pages clean.
+  [[nodiscard]] Status FailWrites(int disk) const;
+  [[nodiscard]] Status AcceptWrites(int disk) const;
+  // Writes the files' dirty pages as the kernel does on its own, so that no sync sees the errors.
+  void WriteBack(int disk) const;
+  // How many writes the device has failed since it was mounted.
+  [[nodiscard]] int FailedWrites(int disk) const;
   // Remounts the disk. No process may be using it.
   [[nodiscard]] Status RestorePower(int disk) const;
 

@@ -110,8 +110,6 @@ class SimulatedSequencer final : public Sequencer {
   [[nodiscard]] std::int64_t snapshot_position() const override {
     return disk().snapshots.empty() ? 0 : disk().snapshots.rbegin()->first;
   }
-  [[nodiscard]] bool storage_failed() const override { return false; }
-  [[nodiscard]] std::string StorageError() const override { return {}; }
 
  private:
   struct Peer {

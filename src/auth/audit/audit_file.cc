@@ -10,6 +10,7 @@
 #include <system_error>
 #include <utility>
 
+#include "base/os/lost_pages.h"
 #include "base/strings.h"
 
 namespace lockstep {
@@ -161,6 +162,7 @@ std::vector<std::string> AuditFilesOf(const std::string& path) {
 }
 
 Result<AuditFile> AuditFile::Open(const std::string& path) {
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path));
   LOCKSTEP_ASSIGN_OR_RETURN(auto fd, OpenFile(path, O_RDWR | O_CREAT));
   LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(AuditDirectoryOf(path)));
   AuditFile file(path, std::move(fd));

@@ -12,6 +12,7 @@
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/private_file.h"
 #include "auth/crypto/seal.h"
+#include "base/os/lost_pages.h"
 
 namespace lockstep {
 namespace {
@@ -54,6 +55,7 @@ Result<KeyCopy> KeyCopy::Create(const std::string& path, const MasterKey& key) {
 
 Result<KeyCopy> KeyCopy::Open(const std::string& path, const MasterKey& key,
                               const OnFrame& on_frame) {
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path));
   LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(path, O_RDWR));
   KeyCopy copy(path, std::move(file), key);
   LOCKSTEP_RETURN_IF_ERROR(copy.ReadFrames(on_frame));

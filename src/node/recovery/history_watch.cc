@@ -9,6 +9,7 @@
 
 #include "base/logging.h"
 #include "node/recovery/node_heal.h"
+#include "node/recovery/restart.h"
 #include "sequencer/members/divergence.h"
 #include "sequencer/members/heal_rule.h"
 
@@ -25,6 +26,9 @@ std::string HistoryWatch::Describe() const {
   }
   if (const std::int64_t position = differs_at_.load(); position != 0) {
     return fmt::format("history differs from the majority's near position {}", position);
+  }
+  if (history_.NeedsRestart()) {
+    return "history has stopped: " + history_.Problem().message();
   }
   const auto gap = history_.first_gap();
   return gap ? fmt::format("history lacks the positions after {} up to {}", gap->after, gap->up_to)
@@ -51,6 +55,14 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
   const std::int64_t now_ns = clock_.MonotonicNs();
   const std::int64_t since_ns = faulty_since_ns_.value_or(now_ns);
   faulty_since_ns_ = since_ns;
+  if (history_.NeedsRestart()) {
+    // The node's own log has the missing rows, so it needs no better history.
+    if (config_.members.size() < 3 ||
+        MayLeaveToHeal(own.member, now_ns - since_ns, others, config_.members.size())) {
+      RestartForHistory(history_.Problem());
+    }
+    return;
+  }
   // An earlier version does not report its gaps, and a starting node may not have found them yet.
   const auto is_better = [](const NodeStatus& other) {
     return other.knows_recovery && other.phase == NodePhase::kServing &&

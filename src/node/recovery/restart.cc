@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <charconv>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <string>
@@ -15,6 +16,7 @@
 #include <system_error>
 #include <vector>
 
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "net/client/resolve.h"
 
@@ -88,6 +90,12 @@ void RestartProcess() {
   std::fflush(nullptr);
   execve("/proc/self/exe", NullTerminated(arguments).data(), NullTerminated(environment).data());
   LogError("node", "restart failed: {}", std::generic_category().message(errno));
+}
+
+void RestartForHistory(const Status& problem) {
+  LogError("history", "restarting to record the missing rows from the log: {}", problem.message());
+  RestartProcess();
+  std::_Exit(kExitFailed);
 }
 
 }  // namespace lockstep

@@ -1,12 +1,15 @@
 // A standalone exchange: its log is a journal on its own disk, and it always leads.
+#include <cstdlib>
 #include <ctime>
 
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/smooth_clock.h"
 #include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/lost_parts.h"
+#include "node/recovery/restart.h"
 #include "node/recovery/start_marks.h"
 #include "node/roles/node_role.h"
 #include "node/roles/status_route.h"
@@ -73,7 +76,17 @@ class StandaloneRole final : public NodeRole {
   // by then. So they must precede the first client's command.
   void OnCaughtUp() override { LogPoolSizes(); }
   void OnServing() override { RecordParts(config_); }
-  void Watch() override { LogPoolSizes(); }
+
+  void Watch() override {
+    LogPoolSizes();
+    if (sequencer_->needs_restart()) {
+      LogError("storage", "{}. The disk has failed", sequencer_->StorageError());
+      std::_Exit(kExitLogFailed);
+    }
+    if (parts().history.NeedsRestart()) {
+      RestartForHistory(parts().history.Problem());
+    }
+  }
 
   void Stop(const Clients& /*clients*/) override {
     if (has_read_marks_ && !sequencer_->storage_failed()) {

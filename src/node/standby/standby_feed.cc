@@ -120,6 +120,9 @@ void StandbyFeed::OnReadFailed(const Status& reason) {
 }
 
 void StandbyFeed::RepairHistory() {
+  if (history_.NeedsRestart() && !stopping_.load()) {
+    RestartForHistory(history_.Problem());
+  }
   if (!history_.first_gap() && history_.Damage().ok()) {
     return;
   }

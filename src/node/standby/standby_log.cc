@@ -20,6 +20,7 @@
 
 #include "base/logging.h"
 #include "base/os/data_directory.h"
+#include "base/os/lost_pages.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "recovery/backup/log_chunk.h"
@@ -55,10 +56,10 @@ Result<std::vector<ChunkFile>> ListChunkFiles(const std::string& data_directory)
 
 // A killed writer may have left its last chunk only in the page cache.
 Result<std::string> SyncAndRead(const std::string& path) {
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path));
   const auto file = OpenFile(path, O_RDONLY);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto size,
                             file ? FileBytes(file->get(), path) : std::unexpected(file.error()));
-  LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), path));
   std::string bytes(static_cast<std::size_t>(size), '\0');
   if (const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(bytes)), 0);
       !got) {

@@ -65,9 +65,6 @@ class StandbySequencer final : public Sequencer {
   [[nodiscard]] std::int64_t committed_position() const override { return stored_.load(); }
   [[nodiscard]] std::int64_t applied_position() const override { return applied_.load(); }
   [[nodiscard]] std::int64_t snapshot_position() const override { return keeper_.position(); }
-  // A failing disk makes the standby lag, but orders are still redirected to the leader.
-  [[nodiscard]] bool storage_failed() const override { return false; }
-  [[nodiscard]] std::string StorageError() const override { return {}; }
 
  private:
   struct StoredChunk {

@@ -122,6 +122,12 @@ Status AeronSequencer::OpenLog() {
 }
 
 Status AeronSequencer::UpdateLogMarker() {
+  if (const std::int64_t now_s = options_.clock->MonotonicNs() / kNsPerSecond;
+      std::exchange(disk_checked_s_, now_s) != now_s) {
+    if (const Status disk = guard_.CheckDisk(); !disk.ok()) {
+      consensus_.Report(disk.message() + ". The disk has failed", true);
+    }
+  }
   return guard_.Update(consensus_.log_term(), committed_position());
 }
 

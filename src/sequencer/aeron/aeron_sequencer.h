@@ -139,8 +139,6 @@ class AeronSequencer final : public Sequencer {
     return service_.applied_position();
   }
   [[nodiscard]] std::int64_t snapshot_position() const override { return snapshots_.position(); }
-  [[nodiscard]] bool storage_failed() const override { return false; }
-  [[nodiscard]] std::string StorageError() const override { return {}; }
 
   // Leaves the cluster. The followers are notified immediately and elect another leader. Call this
   // after the sequencer thread has stopped; from then on only the caller may change Leadership.
@@ -165,6 +163,7 @@ class AeronSequencer final : public Sequencer {
   std::mutex log_files_mutex_;  // held while the log is copied or purged
   std::atomic<std::int64_t> log_start_{-1};
   bool started_ = false;
+  std::int64_t disk_checked_s_ = 0;
   std::int64_t left_ns_ = 0;
 };
 

@@ -75,6 +75,8 @@ class JournalSequencer final : public Sequencer {
   [[nodiscard]] std::int64_t snapshot_position() const override { return keeper_.position(); }
   [[nodiscard]] bool storage_failed() const override { return !health_.accepts(); }
   [[nodiscard]] std::string StorageError() const override { return health_.Message(); }
+  // Whether a write or a sync has failed. Only the next start can repair that.
+  [[nodiscard]] bool needs_restart() const { return health_.failed(); }
 
   // For metrics; any thread.
   [[nodiscard]] const LatencyHistogram& sync_latency() const { return writer_.sync_latency(); }

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/os/lost_pages.h"
 #include "base/os/posix_file.h"
 #include "services/store/file_owner.h"
 
@@ -112,6 +113,8 @@ class SqliteStore::Impl {
 
   Status Open() {
     LOCKSTEP_RETURN_IF_ERROR(CreateFile());
+    // SQLite holds no lock on this file, and repeats a failed checkpoint from it.
+    LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path_ + "-wal"));
     if (sqlite3_open_v2(path_.c_str(), &database_, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
                         nullptr) != SQLITE_OK) {
       return Failure();

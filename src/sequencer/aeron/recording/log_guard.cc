@@ -4,12 +4,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <chrono>
 #include <expected>
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
 #include "base/os/data_directory.h"
+#include "base/os/lost_pages.h"
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/snapshot_checksums.h"
@@ -18,13 +21,32 @@
 namespace lockstep {
 namespace {
 
-// A file that has since been removed needs no sync.
-Status SyncFile(const std::string& path) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
+constexpr std::array kTermFiles = {"/archive/archive.catalog", "/cluster/recording.log",
+                                   "/cluster/node-state.dat"};
+
+// The files whose writes may have failed. The kernel writes a page within 35 s, and the node exits
+// a second after a failure.
+std::vector<std::string> RecentlyWrittenFiles(const std::string& data_directory) {
+  const std::string archive = data_part::kArchive.In(data_directory) + "/";
+  std::vector<std::pair<std::filesystem::file_time_type, std::string>> recordings;
+  for (const std::string& name : ListFiles(archive).value_or(std::vector<std::string>())) {
+    std::error_code gone;
+    if (const auto time = std::filesystem::last_write_time(archive + name, gone);
+        !gone && name.ends_with(".rec")) {
+      recordings.emplace_back(time, archive + name);
+    }
   }
-  return SyncData(file->get(), path);
+  std::ranges::sort(recordings);
+  std::vector<std::string> paths;
+  for (const auto& [time, path] : recordings) {
+    if (recordings.back().first - time < std::chrono::minutes(1)) {
+      paths.push_back(path);
+    }
+  }
+  for (const char* name : kTermFiles) {
+    paths.push_back(data_directory + name);
+  }
+  return paths;
 }
 
 SnapshotStore SnapshotsIn(const std::string& data_directory) {
@@ -37,6 +59,9 @@ LogGuard::LogGuard(std::string data_directory, bool syncs, WarningHandler warn)
     : directory_(std::move(data_directory)), syncs_(syncs), warn_(std::move(warn)) {}
 
 Result<LogState> LogGuard::Open(std::int64_t wall_ns) {
+  for (const std::string& path : RecentlyWrittenFiles(directory_)) {
+    LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path));
+  }
   LOCKSTEP_ASSIGN_OR_RETURN(log_base_, ReadLogBase(directory_));
   LOCKSTEP_RETURN_IF_ERROR(ReadMarker());
   LOCKSTEP_ASSIGN_OR_RETURN(auto terms, RecordingLog::Read(directory_));
@@ -192,9 +217,30 @@ Status LogGuard::Update(std::int64_t term, std::int64_t committed) {
   return status;
 }
 
+Status LogGuard::CheckDisk() const {
+  for (const std::string& path : RecentlyWrittenFiles(directory_)) {
+    LOCKSTEP_RETURN_IF_ERROR(Remember(CheckWriteback(path)));
+  }
+  return Remember(Status::Ok());
+}
+
+Status LogGuard::Remember(const Status& synced) const {
+  const std::scoped_lock lock(failure_mutex_);
+  failure_ = failure_.ok() ? synced : failure_;
+  return failure_;
+}
+
+// A file that has since been removed needs no sync.
+Status LogGuard::SyncFile(const std::string& path) const {
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file) {
+    return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
+  }
+  return Remember(SyncData(file->get(), path));
+}
+
 Status LogGuard::SyncTerms() const {
-  for (const char* name :
-       {"/archive/archive.catalog", "/cluster/recording.log", "/cluster/node-state.dat"}) {
+  for (const char* name : kTermFiles) {
     LOCKSTEP_RETURN_IF_ERROR(SyncFile(directory_ + name));
   }
   for (const char* folder : {"/archive", "/cluster", ""}) {

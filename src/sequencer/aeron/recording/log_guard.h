@@ -33,7 +33,7 @@ class LogGuard {
 
   // Checks and repairs Aeron's files, before Aeron starts. Returns the log state. kCorruption:
   // they cannot be repaired, and the node must heal. kIoError.
-  // Cost: reads the log after the newest snapshot.
+  // Cost: reads the log after the newest snapshot, and the files of the last run's last minute.
   [[nodiscard]] Result<LogState> Open(std::int64_t wall_ns);
 
   [[nodiscard]] LogDoubt doubt() const { return doubt_.load(); }
@@ -43,6 +43,9 @@ class LogGuard {
   // Updates the marker. Call this a few times a second. Blocks on disk I/O if the term or the doubt
   // has changed.
   [[nodiscard]] Status Update(std::int64_t term, std::int64_t committed);
+  // kIoError once a sync or the kernel's own writeback of Aeron's files has failed. No later sync
+  // writes the lost pages, but the next Open does. Call this every second.
+  [[nodiscard]] Status CheckDisk() const;
   // Makes all of Aeron's files durable.
   [[nodiscard]] Status Sync() const;
   // Call this when Aeron has recorded a snapshot, so that the next start can check the recordings.
@@ -56,6 +59,9 @@ class LogGuard {
   [[nodiscard]] Result<std::int64_t> NewestVote(std::int64_t last_term);
   [[nodiscard]] Result<LastEntry> FindEnd(const RecordingLog& terms, std::int64_t wall_ns);
   [[nodiscard]] Status Repair(RecordingLog& terms, const LastEntry& end) const;
+  // Returns the first failure that it was ever given.
+  [[nodiscard]] Status Remember(const Status& synced) const;
+  [[nodiscard]] Status SyncFile(const std::string& path) const;
   [[nodiscard]] Status SyncTerms() const;
   void Doubt(LogDoubt doubt);
 
@@ -67,6 +73,8 @@ class LogGuard {
   std::mutex mutex_;  // guards marker_ after Open
   LogMarker marker_;
   std::atomic<LogDoubt> doubt_{LogDoubt::kNone};
+  mutable std::mutex failure_mutex_;
+  mutable Status failure_ = Status::Ok();
 };
 
 // The recording of the log in a data directory. kNotFound: there is no log yet. kCorruption,

@@ -196,7 +196,7 @@ final class Node {
         quietUntilNs.set(System.nanoTime() + TimeUnit.SECONDS.toNanos(10));
         text += " (reported at most every 10 s)";
       }
-      final boolean hasStoppedRecording = source.equals("archive") && isDiskError(ex);
+      final boolean hasStoppedRecording = !source.equals("media driver") && isDiskError(ex);
       Natives.report(
           source + ": " + text + (hasStoppedRecording ? ". The disk has failed" : ""),
           hasStoppedRecording);
@@ -205,7 +205,8 @@ final class Node {
 
   /**
    * After a failed write or sync, the archive never records again, and may not tell the consensus
-   * module. Subclasses of IOException stand for a missing file or a closed channel.
+   * module. The module itself would go on with terms or votes that its disk lacks. Subclasses of
+   * IOException stand for a missing file or a closed channel.
    */
   private static boolean isDiskError(final Throwable error) {
     return error != null && (error.getClass() == IOException.class || isDiskError(error.getCause()));

@@ -1,0 +1,90 @@
+#include "base/os/lost_pages.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <memory>
+#include <span>
+
+#include "base/logging.h"
+#include "base/os/posix_file.h"
+
+namespace lockstep {
+namespace {
+
+// The size of the page cache's largest unit, which can only be dropped whole.
+constexpr std::int64_t kCachePieceBytes = 2 << 20;
+
+// A direct read needs an aligned buffer.
+struct alignas(4'096) CachePiece {
+  std::array<std::byte, kCachePieceBytes> cached;
+  std::array<std::byte, kCachePieceBytes> other;
+};
+
+Status RewritePieceIfLost(const std::string& path, int file, int direct, std::int64_t offset,
+                          CachePiece& piece) {
+  // Without the holes at its end, which would cost time to read and space to write.
+  std::int64_t end = offset;
+  for (std::int64_t data = lseek(file, offset, SEEK_DATA);
+       data >= 0 && data < offset + kCachePieceBytes; data = lseek(file, end, SEEK_DATA)) {
+    end =
+        std::clamp<std::int64_t>(lseek(file, data, SEEK_HOLE), data + 1, offset + kCachePieceBytes);
+  }
+  const auto length = static_cast<std::size_t>(end - offset);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto size,
+                            ReadAt(file, path, std::span(piece.cached).first(length), offset));
+  const auto reads_the_same = [&](int from) {
+    constexpr std::size_t kBlock = alignof(CachePiece);
+    return pread(from, piece.other.data(), (size + kBlock - 1) / kBlock * kBlock, offset) >=
+               static_cast<ssize_t>(size) &&
+           std::memcmp(piece.other.data(), piece.cached.data(), size) == 0;
+  };
+  // If the cache has changed since, the difference comes from a writer.
+  if (reads_the_same(direct) || !reads_the_same(file)) {
+    return Status::Ok();
+  }
+  LogWarning("storage", "{}: the disk lacks data after offset {}, which is written again", path,
+             offset);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, OpenFile(path, O_WRONLY));
+  // The file system must forget where it has placed the pages, because it may not have kept that.
+  posix_fadvise(file, offset, kCachePieceBytes, POSIX_FADV_DONTNEED);
+  return WriteAt(writer.get(), path, std::span(piece.cached).first(size), offset);
+}
+
+}  // namespace
+
+Status RewriteLostPages(const std::string& path) {
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file) {
+    return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), path));
+  const auto direct = OpenFile(path, O_RDONLY | O_DIRECT);
+  if (!direct) {
+    return Status::Ok();  // the file system has no disk behind its cache, or does not show it
+  }
+  const auto piece = std::make_unique_for_overwrite<CachePiece>();
+  for (std::int64_t at = 0; (at = lseek(file->get(), at, SEEK_DATA)) >= 0; at += kCachePieceBytes) {
+    at -= at % kCachePieceBytes;
+    LOCKSTEP_RETURN_IF_ERROR(RewritePieceIfLost(path, file->get(), direct->get(), at, *piece));
+  }
+  return SyncData(file->get(), path);
+}
+
+Status CheckWriteback(const std::string& path) {
+  const auto file = OpenFile(path, O_RDONLY);
+  // No file has pages at this offset, but the call reports the errors of all its pages.
+  return !file ||
+                 sync_file_range(file->get(), INT64_MAX / 2, 1, SYNC_FILE_RANGE_WAIT_BEFORE) == 0 ||
+                 (errno != EIO && errno != ENOSPC)
+             ? Status::Ok()
+             : IoError(path, "writeback", errno);
+}
+
+}  // namespace lockstep
