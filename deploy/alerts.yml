@@ -23,6 +23,14 @@ groups:
           summary: "{{ $labels.instance }} is not responding on /metrics."
           runbook: "Check its unit and the end of its stderr for the cause. Restart it: the node catches up from the others."
           docs: docs/failures.md#one-node-fails
+      - alert: LockstepNoSpareMember
+        expr: max by (cluster) (lockstep_cluster_spare_members) < 1
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} would not survive the loss of one more node."
+          runbook: "Stop no node. `lockstep doctor --node NODE` names the members that are down, heal, lag or do not record."
+          docs: docs/failures.md#one-node-fails
       - alert: LockstepRestarts
         expr: changes(lockstep_start_time_seconds[15m]) >= 3
         labels: {severity: page}

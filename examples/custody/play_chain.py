@@ -49,6 +49,8 @@ class PlayChain:
         self._database.row_factory = sqlite3.Row
         self._sql = self._database.execute
         self._database.executescript(SCHEMA)
+        # After a failed sync, Linux may hold a part of the write-ahead log only in its cache. This writes that part again.
+        self._sql("PRAGMA wal_checkpoint(TRUNCATE)")
         # The claimant is stored with the payouts, so a wallet that lacks these payouts cannot take over their claims.
         self.claimant: int = self._sql("SELECT claimant FROM wallet").fetchone()[0]
 

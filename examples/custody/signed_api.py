@@ -68,8 +68,11 @@ class SignedApi:
         """Sends a path and query that are already signed. A redirect cannot switch TLS off."""
         url = urllib.parse.urlsplit(self.url + target)
         headers = {"X-MBX-APIKEY": self.key}
-        if self.point is not None:
-            headers["X-Lockstep-Point"] = self.point or "none"
+        with self._lock:
+            if self.point is not None:
+                headers["X-Lockstep-Point"] = self.point or "none"
+            if self._timeline is not None:  # the point comes from a response, and not from the wallet
+                headers["X-Lockstep-Watching"] = "true"
         for _ in range(MAX_REDIRECTS + 1):
             uses_tls = url.scheme == "https" or self.url.startswith("https:")
             connect = http.client.HTTPSConnection if uses_tls else http.client.HTTPConnection

@@ -40,6 +40,7 @@
 #include "gateway/ledger/offsite_replies.h"
 #include "net/http_request.h"
 #include "net/web_handler.h"
+#include "protocol/timeline/log_point.h"
 #include "protocol/timeline/timeline.h"
 
 namespace lockstep {
@@ -74,15 +75,19 @@ class HttpApiReply final : public ApiReply {
       reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
     if (points_ != nullptr) {
-      points_->Stamp(reply);
+      points_->Stamp(reply, watcher_);
     }
     responder_->Send(std::move(reply));
   }
 
-  void StampWith(const PointGate& points) { points_ = &points; }
+  void StampWith(const PointGate& points, std::uint64_t watcher) {
+    points_ = &points;
+    watcher_ = watcher;
+  }
 
  private:
   const PointGate* points_ = nullptr;
+  std::uint64_t watcher_ = 0;
   std::shared_ptr<HttpResponder> responder_;
   std::string target_;
 };
@@ -95,6 +100,7 @@ struct HeldRequest {
   std::string json;
   std::string peer;
   std::string point;  // empty: the sender is no witness
+  bool is_watching;
   std::shared_ptr<HttpApiReply> reply;
 };
 
@@ -195,14 +201,15 @@ class AdminGateway::Impl final : public HttpHandler {
     if (is_admitted && point.empty()) {
       return Serve(endpoint, call, attempt, received.reader());
     }
-    const auto held =
-        std::make_shared<HeldRequest>(HeldRequest{.endpoint = endpoint,
-                                                  .call = call,
-                                                  .parameters = received.parameters().Copy(),
-                                                  .json = std::string(attempt.parameters),
-                                                  .peer = std::string(attempt.peer),
-                                                  .point = std::string(point),
-                                                  .reply = reply});
+    const auto held = std::make_shared<HeldRequest>(
+        HeldRequest{.endpoint = endpoint,
+                    .call = call,
+                    .parameters = received.parameters().Copy(),
+                    .json = std::string(attempt.parameters),
+                    .peer = std::string(attempt.peer),
+                    .point = std::string(point),
+                    .is_watching = request.Header(kWatchingHeader) == "true",
+                    .reply = reply});
     if (is_admitted) {
       CheckPoint(held);
     } else {
@@ -214,8 +221,8 @@ class AdminGateway::Impl final : public HttpHandler {
     if (held->point.empty()) {
       return Resume(*held);
     }
-    points_.Admit(held->point, held->call, [this, held] {
-      held->reply->StampWith(points_);
+    points_.Admit(held->point, held->is_watching, held->call, [this, held] {
+      held->reply->StampWith(points_, held->is_watching ? held->call.identity.account.value() : 0);
       Resume(*held);
     });
   }

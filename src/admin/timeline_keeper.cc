@@ -70,6 +70,7 @@ void TimelineKeeper::OpenEpoch(std::uint64_t epoch, EntryBuilder& entry) {
     guards = parts_.witnesses & kTimelineCoordinator;  // which repeats the lost freezes
   } else if (has_timelines && parts_.started_ns && now.time_ns < *parts_.started_ns) {
     guards = parts_.witnesses | kTimelineAfterStart;
+    start_follows_ns_ = now.time_ns;
   }
   // A standby has followed the Auth service itself.
   if ((guards & kTimelineCoordinator) != 0 &&
@@ -133,6 +134,9 @@ void TimelineKeeper::AskSecondSite(OffsitePosition& offsite) {
     return;
   }
   if (offsite.Covers(view_.runs().back().position + 1)) {
+    if (!offsite.is_waived()) {
+      ReturnAddresses(start_follows_ns_, now);
+    }
     EndWait(kTimelineSecondSite, now);
   } else {
     offsite.Demand();
@@ -176,6 +180,38 @@ TimelineKeeper::Finding TimelineKeeper::Check(const LogPoint& point) {
   begin.expected = run_;
   Submit(begin);
   return Finding::kLost;
+}
+
+void TimelineKeeper::ConfirmStart(const LogPoint& point) {
+  const std::scoped_lock lock(mutex_);
+  if (point.time_ns < parts_.started_ns) {
+    ReturnAddresses(point.time_ns, parts_.progress());
+  }
+}
+
+void TimelineKeeper::NoteWatcher(std::uint64_t account, const LogPoint& point) {
+  const std::scoped_lock lock(mutex_);
+  if (parts_.started_ns) {
+    watchers_[account] = point;
+  }
+}
+
+bool TimelineKeeper::IsWitnessed(std::int64_t position) const {
+  const std::scoped_lock lock(mutex_);
+  const std::int64_t now_ns = parts_.progress().time_ns;
+  return std::ranges::all_of(watchers_, [&](const auto& watcher) {
+    return watcher.second.position >= position || now_ns - watcher.second.time_ns > kMaxUnseenNs;
+  });
+}
+
+void TimelineKeeper::ReturnAddresses(std::int64_t seen_ns, const Progress& now) {
+  if (now.rules >= kRulesOfHeldAddresses && seen_ns != 0 && seen_ns != returned_for_ns_ &&
+      Submit({.kind = sbe::TimelineStepKind::PROCEED,
+              .timeline = view_.state.id,
+              .number = static_cast<std::uint64_t>(seen_ns),
+              .options = kTimelineAfterStart})) {
+    returned_for_ns_ = seen_ns;
+  }
 }
 
 void TimelineKeeper::OnLostEntry(std::int64_t time_ns) {

@@ -14,6 +14,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <span>
@@ -78,6 +79,12 @@ class TimelineKeeper final : public TimelineListener {
   void AskSecondSite(OffsitePosition& offsite);
 
   [[nodiscard]] Finding Check(const LogPoint& point);
+  // For a point that Check has found, from a witness that has never seen a later one.
+  void ConfirmStart(const LogPoint& point);
+  // The witness with this account, which could confirm a start, is being sent this point.
+  void NoteWatcher(std::uint64_t account, const LogPoint& point);
+  // Whether all such witnesses have been sent this position, except those that have gone silent.
+  [[nodiscard]] bool IsWitnessed(std::int64_t position) const;
   // The second site has an entry with this time, which the log lacks. May be repeated.
   void OnLostEntry(std::int64_t time_ns);
   // Covers all that this node has executed as leader. Empty if it has logged no run.
@@ -93,6 +100,7 @@ class TimelineKeeper final : public TimelineListener {
   [[nodiscard]] std::uint64_t NewId() const;
   [[nodiscard]] bool LeadsAndAwaits(std::uint8_t witnesses, const Progress& now) const;
   void EndWait(std::uint8_t witnesses, const Progress& now) const;
+  void ReturnAddresses(std::int64_t seen_ns, const Progress& now);
   bool Submit(const TimelineRequest& step) const;
 
   const Parts parts_;
@@ -106,7 +114,10 @@ class TimelineKeeper final : public TimelineListener {
   std::uint64_t run_ = 0;          // of that epoch
   std::uint64_t applied_run_ = 0;  // this node's newest run in the log
   bool is_run_submitted_ = false;
-  std::optional<std::int64_t> wait_ends_ns_;  // monotonic
+  std::int64_t start_follows_ns_ = 0;  // the log's time before the start that this node has logged
+  std::map<std::uint64_t, LogPoint> watchers_;  // by account
+  std::int64_t returned_for_ns_ = 0;            // the last argument of ReturnAddresses
+  std::optional<std::int64_t> wait_ends_ns_;    // monotonic
   std::int64_t last_position_ = 0;
   std::optional<std::int64_t> progress_ns_;  // monotonic; when Step first saw that position
   bool is_log_stalled_ = false;

@@ -107,6 +107,7 @@ void ExchangeProcess::MakeBinanceGateway() {
           .listen_keys = listen_keys_,
           .shares = &shares_,
           .is_operator = [this](const HttpRequest& request) { return access_.IsOperator(request); },
+          .is_witnessed = std::bind_front(&TimelineKeeper::IsWitnessed, &timeline_.keeper()),
       });
 }
 

@@ -142,5 +142,7 @@ inline constexpr std::uint32_t kRulesOfApprovedActions = 10;
 inline constexpr std::uint32_t kRulesOfLegReserves = 10;
 // A customer has a share of the transfers that wait for one cluster.
 inline constexpr std::uint32_t kRulesOfTransferQueues = 10;
+// A guarded start holds the unused deposit addresses back for a witness, instead of retiring them.
+inline constexpr std::uint32_t kRulesOfHeldAddresses = 10;
 
 }  // namespace lockstep

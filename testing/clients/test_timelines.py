@@ -3,6 +3,7 @@
 import shutil
 import signal
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from custody import NO_RATE_LIMITS, ConnectorProcess, api_at
@@ -96,6 +97,43 @@ def test_a_disk_snapshot_repeats_no_id_and_no_address_without_any_witness(tmp_pa
             assert site.timeline()["cause"] == "NONE"
             site.roll_back()
         assert given == {"play-0", "play-1", "play-2"}
+
+
+def unused_addresses(api):
+    return api.call("GET", "/admin/v1/custody/terms")[0]["unusedAddresses"]
+
+
+def test_a_connector_that_has_watched_returns_the_addresses_of_a_start_but_not_of_a_loss(tmp_path):
+    with Site(tmp_path, "[timelines]\nguard_starts = true\n") as site:
+        def call_as_witness():
+            watching.url = f"http://{site.address}"
+            return unused_addresses(watching)
+
+        admin = Operator(site.address, site.keys["admin"])
+        admin.set_terms("PLAY")
+        for number in range(3):
+            admin("POST", "custody/deposit-address", network="PLAY", address=f"play-{number}")
+        watching = api_at(site.address, site.keys["admin"])
+        watching.point = ""
+        assert call_as_witness() == 3
+
+        site.restart()
+        restarted = api_at(site.address, site.keys["admin"])
+        restarted.point = watching.point  # a stored point may be old, or may have gone back too
+        assert [unused_addresses(restarted), unused_addresses(restarted)] == [0, 0]
+        wait_until(lambda: call_as_witness() == 3)
+
+        # The witness calls only until the customer has the address, and must know of it by then.
+        site.snapshot()
+        with ThreadPoolExecutor() as pool:
+            given = pool.submit(api_at(site.address, site.keys["maker"]).call, "GET", "/sapi/v1/capital/deposit/address", coin="USDT")
+            wait_until(lambda: unused_addresses(api_at(site.address, site.keys["admin"])) == 2)
+            wait_until(lambda: given.done() or call_as_witness() < 0)
+        site.roll_back()
+        with pytest.raises(Unavailable, match="lacks this point"):
+            call_as_witness()
+        wait_until(lambda: site.timeline()["cause"] == "WITNESS")
+        assert [call_as_witness(), call_as_witness()] == [0, 0]
 
 
 def test_only_a_reboot_before_a_clean_stop_can_lose_unsynced_entries(tmp_path):

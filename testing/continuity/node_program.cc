@@ -146,17 +146,19 @@ class Leader final : public HttpHandler {
     BinanceGatewayConfig config;
     config.rate_limits.weight_per_minute = 1'000'000;
     config.orders.response_bytes = std::size_t{1} << 20U;
-    BinanceGateway binance(config, {.clock = clock_,
-                                    .keys = keys,
-                                    .commands = commands_,
-                                    .queries = queries_,
-                                    .reader = events_.Attach(),
-                                    .feed = no_history,
-                                    .history = no_history,
-                                    .trading = loop_,
-                                    .cluster = &membership_,
-                                    .engine_position = [this] { return position(); },
-                                    .partition = &view_});
+    BinanceGateway binance(
+        config, {.clock = clock_,
+                 .keys = keys,
+                 .commands = commands_,
+                 .queries = queries_,
+                 .reader = events_.Attach(),
+                 .feed = no_history,
+                 .history = no_history,
+                 .trading = loop_,
+                 .cluster = &membership_,
+                 .engine_position = [this] { return position(); },
+                 .partition = &view_,
+                 .is_witnessed = [this](std::int64_t at) { return timeline_.IsWitnessed(at); }});
     // Without history, a migration copies the open orders from the frozen book.
     const auto no_rows = [this](SymbolId, const ExportCursor&, const auto& done) {
       done(HistoryPage{{}, {position(), ExportCursor::Reads::kChanges, {}}});

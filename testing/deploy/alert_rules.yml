@@ -208,6 +208,17 @@ tests:
       - {expr: *firing, eval_time: 11m, exp_samples: []}
       - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepTimelineUnreconciled"}', value: 1}]}
 
+  - name: LockstepNoSpareMember
+    interval: 1m
+    input_series:
+      # A restart takes less than two minutes, and a node that is cut off is no judge of the others.
+      - {series: 'lockstep_cluster_spare_members{instance="a",cluster="A"}', values: '1x4 0 1x4 0x20'}
+      - {series: 'lockstep_cluster_spare_members{instance="b",cluster="A"}', values: '-1x30'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 6m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: []}
+      - {expr: *firing, eval_time: 14m, exp_samples: [{labels: '{alertname="LockstepNoSpareMember"}', value: 1}]}
+
   - name: LockstepHealing
     interval: 1m
     input_series:

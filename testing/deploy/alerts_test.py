@@ -64,7 +64,7 @@ class ClusterAlerts(Alerts):
         self.followers = [self.cluster.nodes[member] for member in MEMBERS if member != self.leader]
 
     def test_a_killed_node(self):
-        self.fires(["LockstepDown"], self.followers[0].kill, self.followers[0].start)
+        self.fires(["LockstepDown", "LockstepNoSpareMember"], self.followers[0].kill, self.followers[0].start)
 
     def test_a_node_that_stalls(self):
         """The repair restarts the node. If it only resumed, it could pass /healthz and then exit on Aeron's driver timeout, during the next test."""

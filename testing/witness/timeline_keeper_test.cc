@@ -206,6 +206,19 @@ TEST_F(TimelineKeeperTest, ANotedLossBeginsOneTimelineWhicheverMemberLeads) {
   EXPECT_FALSE(other.keeper.loss());
 }
 
+TEST_F(TimelineKeeperTest, APositionIsWitnessedOnceEveryWatcherHasItOrHasGoneSilent) {
+  Replica restarted(first_.log, NextNumber());
+  restarted.Lead();
+  const LogPoint early = restarted.Point();
+  restarted.keeper.NoteWatcher(1, early);
+  restarted.Execute();
+  restarted.keeper.NoteWatcher(2, restarted.Point());
+  EXPECT_TRUE(restarted.keeper.IsWitnessed(early.position));
+  EXPECT_FALSE(restarted.keeper.IsWitnessed(restarted.position()));
+  restarted.keeper.NoteWatcher(1, {.time_ns = -kMaxUnseenNs, .position = early.position});
+  EXPECT_TRUE(restarted.keeper.IsWitnessed(restarted.position()));
+}
+
 TEST_F(TimelineKeeperTest, IdsJumpOnlyIfAllNodesHaveStarted) {
   Replica restarted(first_.log, NextNumber());
   Replica follower(first_.log, NextNumber());

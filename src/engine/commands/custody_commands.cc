@@ -98,7 +98,9 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
   CustodyTables& custody = *state_.custody;
   const std::uint64_t* const known = custody.address_numbers.Find(NetworkKey(account, network));
   const std::uint64_t number = known != nullptr ? *known : pool->assigned + 1;
-  if (number > pool->supplied) {
+  // One witness may have returned the address, while another knows of a loss.
+  if (number > pool->supplied || (known == nullptr && state_.rules() >= kRulesOfHeldAddresses &&
+                                  TimelineOf(state_).AwaitsWitness())) {
     return RejectReason::NO_UNUSED_ADDRESS;
   }
 

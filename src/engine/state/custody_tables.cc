@@ -6,6 +6,7 @@
 #include <cstring>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "base/limits.h"
 #include "base/state_machine.h"
@@ -143,6 +144,14 @@ NetworkRules CustodyTables::RulesOf(std::uint32_t asset_id, const NetworkName& n
 
 // ---- deposit addresses ----
 
+namespace {
+
+// A held address has no account, so `address_numbers` has room for its time under this key. A
+// network's name is ASCII, so the key differs from every NetworkKey.
+TableKey HoldKeyOf(const TableKey& row) { return {row[0], ~row[1], ~row[2]}; }
+
+}  // namespace
+
 const DepositAddress* CustodyTables::FindAddress(const PaymentAddress& address,
                                                  std::uint32_t rules) const {
   const std::uint64_t* const number =
@@ -175,6 +184,7 @@ void CustodyTables::SupplyAddress(const PaymentAddress& address, std::uint32_t r
 std::uint64_t CustodyTables::TakeFromPool(std::uint64_t number, const NetworkName& network) {
   AddressPool pool = *pools.Find(NetworkKey(0, network));
   if (number <= pool.assigned) {
+    EndHold(NetworkKey(number, network));
     return number;
   }
   const std::uint64_t oldest = ++pool.assigned;
@@ -209,6 +219,46 @@ void CustodyTables::RetireAddress(const PaymentAddress& address) {
   if (const std::uint64_t* const shown = address_numbers.Find(owner);
       shown != nullptr && *shown == number) {
     address_numbers.Erase(owner);
+  }
+}
+
+void CustodyTables::EndHold(const TableKey& row) {
+  if (address_numbers.Find(HoldKeyOf(row)) != nullptr) {
+    address_numbers.Erase(HoldKeyOf(row));
+  }
+}
+
+void CustodyTables::WithdrawUnusedAddresses(std::optional<std::int64_t> held_ns) {
+  for (const auto [key, pool] : pools.rows()) {
+    for (std::uint64_t number = 1; !held_ns && number <= pool.assigned; ++number) {
+      EndHold({number, key[1], key[2]});
+    }
+    for (std::uint64_t number = pool.assigned + 1; held_ns && number <= pool.supplied; ++number) {
+      address_numbers.Put(HoldKeyOf({number, key[1], key[2]}),
+                          static_cast<std::uint64_t>(*held_ns));
+    }
+    pools.Put(key, {.supplied = pool.supplied, .assigned = pool.supplied});
+  }
+}
+
+void CustodyTables::ReturnHeldAddresses(std::int64_t from_ns, std::int64_t to_ns) {
+  for (const auto& [key, pool] : pools.rows()) {
+    for (std::uint64_t number = pool.assigned; number > 0; --number) {
+      const TableKey row{number, key[1], key[2]};
+      const std::uint64_t* const held_ns = address_numbers.Find(HoldKeyOf(row));
+      if (held_ns == nullptr || std::cmp_less(*held_ns, from_ns) ||
+          std::cmp_greater(*held_ns, to_ns)) {
+        continue;
+      }
+      EndHold(row);
+      if (number == pool.assigned) {
+        pools.Put(key, {.supplied = pool.supplied, .assigned = number - 1});
+      } else {  // a later address is in use, so this one needs a new number
+        const PaymentAddress address = deposit_addresses.Find(row)->address;
+        deposit_addresses.Erase(row);
+        SupplyAddress(address, kRulesOfHeldAddresses);
+      }
+    }
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "base/state_machine.h"
@@ -112,6 +113,11 @@ class CustodyTables {
   // Since rules 9. Both require a known address; GiveAddress requires one without an account.
   void GiveAddress(const PaymentAddress& address, std::uint64_t account);
   void RetireAddress(const PaymentAddress& address);
+  // Takes all unused addresses out of the pools. With `held_ns`, ReturnHeldAddresses can bring them
+  // back. Without it, they and the held ones are retired. Cost of both: linear in the addresses.
+  void WithdrawUnusedAddresses(std::optional<std::int64_t> held_ns);
+  // Puts the addresses whose `held_ns` lies in this range back into their pools.
+  void ReturnHeldAddresses(std::int64_t from_ns, std::int64_t to_ns);
   // Call once, when rules 9 begin. Cost: linear in the number of addresses.
   void MergeSpellings();
 
@@ -191,6 +197,7 @@ class CustodyTables {
   // Takes an address out of the pool, if it is still there. Returns the address's new number, which
   // the caller must store under its AddressKey.
   std::uint64_t TakeFromPool(std::uint64_t number, const NetworkName& network);
+  void EndHold(const TableKey& row);
   void MergeSpelling(std::uint64_t number, const NetworkName& network);
 
   Expiry expiry_;

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 #include "base/time_units.h"
 #include "engine/state/timeline_tables.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "protocol/rules.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "protocol/timeline/timeline.h"
 
@@ -19,14 +21,6 @@ std::uint64_t IdOfTime(std::int64_t time_ns) {
 
 bool HasCustody(const EngineState& state) {
   return state.custody != nullptr && !state.custody->terms.rows().empty();
-}
-
-// An unused address may have been given to a customer, whose deposits would reach another.
-void RetireUnusedAddresses(CustodyTables& custody) {
-  for (auto [key, pool] : custody.pools.rows()) {
-    pool.assigned = pool.supplied;
-    custody.pools.Put(key, pool);
-  }
 }
 
 void GuardCustody(EngineState& state) {
@@ -48,7 +42,8 @@ void GuardCustody(EngineState& state) {
       custody.withdrawals.Put(key, withdrawal);
     }
   }
-  RetireUnusedAddresses(custody);
+  // An unused address may have been given to a customer, whose deposits would reach another.
+  custody.WithdrawUnusedAddresses(std::nullopt);
 }
 
 // A contract's order ids have only twelve digits, because an algo id also holds the contract. They
@@ -123,7 +118,17 @@ GuardedParts GuardStart(EngineState& state) {
   }
   const GuardedParts guarded{.custody = HasCustody(state)};
   if (guarded.custody && HasGuard(ContinuityGuard::kStartAddresses)) {
-    RetireUnusedAddresses(*state.custody);
+    state.custody->WithdrawUnusedAddresses(state.rules() >= kRulesOfHeldAddresses
+                                               ? std::optional(state.clock.previous_ns)
+                                               : std::nullopt);
+  }
+  return guarded;
+}
+
+GuardedParts ConfirmStart(EngineState& state, std::int64_t seen_ns) {
+  const GuardedParts guarded{.custody = HasCustody(state)};
+  if (guarded.custody && seen_ns < state.clock.now_ns) {
+    state.custody->ReturnHeldAddresses(seen_ns, seen_ns + kMaxUnseenNs);
   }
   return guarded;
 }

@@ -2,6 +2,8 @@
 // has the reason for each change.
 #pragma once
 
+#include <cstdint>
+
 #include "engine/state/engine_state.h"
 
 namespace lockstep {
@@ -19,7 +21,11 @@ GuardedParts GuardLostTail(EngineState& state);
 void JumpIds(EngineState& state);
 
 // The part of both guards that stops nothing, for a start that has probably lost no entry: moves the
-// ids and retires the unused deposit addresses. Writes no event.
+// ids and holds the unused deposit addresses back. Writes no event.
 GuardedParts GuardStart(EngineState& state);
+
+// A witness has seen the log up to this time, and nothing later. Returns the addresses of a start
+// that directly follows it to their pools. Writes no event.
+GuardedParts ConfirmStart(EngineState& state, std::int64_t seen_ns);
 
 }  // namespace lockstep

@@ -21,6 +21,7 @@
 #include "lockstep_sbe/TradingStatus.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
 #include "protocol/shape.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "protocol/timeline/timeline.h"
@@ -198,6 +199,12 @@ void TimelineCommands::Run(const TimelineRequest& step) {
 
 RejectReason TimelineCommands::Proceed(const TimelineRequest& step) {
   TimelineState& timeline = state_.timeline->current;
+  if (step.options == kTimelineAfterStart && state_.rules() >= kRulesOfHeldAddresses) {
+    if (ConfirmStart(state_, static_cast<std::int64_t>(step.number)).custody) {
+      ReportTerms();
+    }
+    return RejectReason::NONE;
+  }
   if ((step.options & kTimelineWaits) == 0) {
     if (timeline.is_held != 0) {
       return RejectReason::NOT_RECONCILED;

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "auth/key_store.h"
@@ -58,13 +59,14 @@ void ForbidClusterNames(ParameterReader& reader) {
 
 EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& feed,
                                    ListenKeys& listen_keys, IoThread& trading, const KeyStore& keys,
-                                   const std::string& data_directory, ClusterMembership* cluster)
+                                   const std::string& data_directory, ClusterMembership* cluster,
+                                   CapitalEndpoints::IsWitnessed is_witnessed)
     : context_(context),
       market_(context, feed, trading),
       exchange_info_(context.state, trading),
       futures_market_(context, trading),
       listen_keys_(listen_keys, context.state.clock, trading),
-      capital_(context, keys, cluster, trading),
+      capital_(context, keys, cluster, trading, std::move(is_witnessed)),
       sub_accounts_(context, keys),
       statements_(context, trading, data_directory) {
   // The WebSocket session handles its own methods, so they have no row.

@@ -34,7 +34,7 @@ class EndpointHandlers {
  public:
   EndpointHandlers(const EndpointContext& context, StreamFeed& feed, ListenKeys& listen_keys,
                    IoThread& trading, const KeyStore& keys, const std::string& data_directory,
-                   ClusterMembership* cluster);
+                   ClusterMembership* cluster, CapitalEndpoints::IsWitnessed is_witnessed);
   EndpointHandlers(const EndpointHandlers&) = delete;
   EndpointHandlers& operator=(const EndpointHandlers&) = delete;
 

@@ -21,7 +21,11 @@ class DoctorChecksTest : public ::testing::Test {
  protected:
   DoctorChecksTest() {
     for (NodeStatus& status : statuses_) {
+      status.member = static_cast<std::int32_t>(&status - statuses_.data());
+      status.members.resize(statuses_.size());
       status.phase = NodePhase::kServing;
+      status.leader = 0;
+      status.applied_ns = 100 * kNsPerSecond;
       status.rules = kNewestRules;
       status.digests = {{.position = 64, .digest = 7}};
       status.links = MemberLinks{.use_wireguard = true, .use_peer_ports = true};
@@ -64,6 +68,38 @@ TEST_F(DoctorChecksTest, AnAbsentLeaderIsAFaultOnlyIfTheClusterShouldRun) {
   EXPECT_THAT(Findings(CheckCluster(nodes, /*runs=*/true)), HasSubstr("fault members: member 0"));
   EXPECT_THAT(Findings(CheckCluster(nodes, /*runs=*/true)), HasSubstr("fault leader"));
   EXPECT_FALSE(Findings(CheckCluster(nodes, /*runs=*/false)).contains("fault"));
+}
+
+TEST_F(DoctorChecksTest, AMemberThatCannotRecordCountsAsLost) {
+  const NodeStatus sound = statuses_[2];
+  const auto expect_finding = [&](const std::string& text) {
+    EXPECT_THAT(Findings(CheckCluster(Survey(), /*runs=*/true)),
+                HasSubstr("fault spare members: the cluster would not survive the loss of one more "
+                          "node, because 2 of its 3 members can record: member 2 " +
+                          text));
+    statuses_[2] = sound;
+  };
+  statuses_[2].phase = NodePhase::kStarting;
+  expect_finding("is starting");
+  statuses_[2].log_doubt = "it has lost power";
+  expect_finding("may lack entries");
+  statuses_[2].leader = -1;
+  expect_finding("sees no leader");
+  statuses_[2].applied_ns -= 11 * kNsPerSecond;
+  expect_finding("is 11 s behind");
+  statuses_[2].applied_ns = 0;  // an earlier version
+  EXPECT_EQ(Findings(CheckCluster(Survey(), /*runs=*/true)), "");
+}
+
+TEST_F(DoctorChecksTest, FiveMembersCanSpareASecondAndOneMemberGetsOnlyAdvice) {
+  statuses_.resize(5, NodeStatus(statuses_[2]));
+  auto nodes = Survey();
+  nodes[4].status.reset();
+  EXPECT_FALSE(Findings(CheckCluster(nodes, /*runs=*/true)).contains("spare members"));
+  nodes[3].status.reset();
+  EXPECT_THAT(Findings(CheckCluster(nodes, /*runs=*/true)), HasSubstr("fault spare members"));
+  nodes.resize(1);
+  EXPECT_THAT(Findings(CheckCluster(nodes, /*runs=*/true)), HasSubstr("advice spare members"));
 }
 
 TEST_F(DoctorChecksTest, FindsWhatSetsAMemberApart) {

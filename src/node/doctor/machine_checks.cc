@@ -40,6 +40,7 @@
 #include "sequencer/aeron/recording/aeron_files.h"
 #include "sequencer/members/clock_rule.h"
 #include "sequencer/members/divergence.h"
+#include "sequencer/members/spare_rule.h"
 
 namespace lockstep {
 namespace {
@@ -289,6 +290,29 @@ void CheckOneNode(const SurveyedNode& seen, std::int64_t middle_offset_ns, Check
   }
 }
 
+void CheckSpareMembers(const std::vector<SurveyedNode>& nodes, Checks& checks) {
+  std::vector<NodeStatus> responding;
+  for (const SurveyedNode& seen : nodes) {
+    if (seen.status && seen.status->members.empty()) {
+      return;  // a standalone exchange
+    }
+    if (seen.status) {
+      responding.push_back(*seen.status);
+    }
+  }
+  const SpareMembers spare = CountSpareMembers(responding, nodes.size());
+  const std::string unfit = spare.unfit.empty() ? "" : ": " + spare.unfit;
+  if (spare.count > 0) {
+    checks.Add(unfit.empty() ? CheckOutcome::kGood : CheckOutcome::kAdvice, "spare members",
+               fmt::format("the cluster would survive the loss of {} more{}", spare.count, unfit));
+  } else {
+    checks.Add(nodes.size() < 3 ? CheckOutcome::kAdvice : CheckOutcome::kFault, "spare members",
+               fmt::format("the cluster would not survive the loss of one more node, because {} of "
+                           "its {} members can record{}",
+                           spare.count + std::ssize(nodes) / 2 + 1, nodes.size(), unfit));
+  }
+}
+
 void CheckOperators(const ExchangeConfig& config, Checks& checks) {
   const SecondOperatorRule& rule = config.second_operator;
   if (rule.separates_duties) {
@@ -361,6 +385,9 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes, b
     if (seen.status) {
       CheckOneNode(seen, offsets_ns[offsets_ns.size() / 2], checks);
     }
+  }
+  if (runs) {
+    CheckSpareMembers(nodes, checks);
   }
   CheckRoundTrip(nodes, checks);
   const SurveyedNode* const leader = LeaderOf(nodes);

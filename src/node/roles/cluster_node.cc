@@ -26,6 +26,7 @@
 #include "sequencer/members/clock_rule.h"
 #include "sequencer/members/identity_rule.h"
 #include "sequencer/members/pool_rule.h"
+#include "sequencer/members/spare_rule.h"
 
 namespace lockstep {
 namespace {
@@ -279,7 +280,9 @@ std::string ClusterNode::ClusterViewJson() const {
   });
 }
 
-std::string ClusterNode::StatusJson() const {
+std::string ClusterNode::StatusJson() const { return ToJson(OwnStatus()); }
+
+NodeStatus ClusterNode::OwnStatus() const {
   NodeStatus status;
   status.member = parts_.config.member;
   status.phase = phase_.load();
@@ -292,6 +295,7 @@ std::string ClusterNode::StatusJson() const {
   status.is_held = !status.waits_for.empty();
   status.committed = parts_.sequencer.committed_position();
   status.applied = parts_.driver.applied_position();
+  status.applied_ns = parts_.driver.time_ns();
   status.snapshot = parts_.sequencer.snapshot_position();
   status.older_snapshot = parts_.sequencer.older_snapshot_position();
   status.log_start = parts_.sequencer.log_start();
@@ -320,7 +324,7 @@ std::string ClusterNode::StatusJson() const {
   status.links = links_;
   status.skips = skip_gate_.votes();
   parts_.timeline.AddTo(status);
-  return ToJson(status);
+  return status;
 }
 
 void ClusterNode::Watch() {
@@ -417,6 +421,16 @@ void ClusterNode::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge("lockstep_cluster_log_in_doubt",
                    "1: this node's log may lack entries that it has acknowledged", {},
                    [this] { return recovery_.is_in_doubt() ? 1.0 : 0.0; });
+  // Nobody needs to be told for ever that a single node has no spare.
+  if (parts_.config.members.size() > 1) {
+    metrics.AddGauge(
+        "lockstep_cluster_spare_members",
+        "How many more members may fail before trading stops, as this node sees them", {}, [this] {
+          std::vector<NodeStatus> all = Peers();
+          all.push_back(OwnStatus());
+          return static_cast<double>(CountSpareMembers(all, parts_.config.members.size()).count);
+        });
+  }
   metrics.AddGauge(
       "lockstep_cluster_socket_buffer_bytes",
       "Buffer size that the kernel gives each socket between members; it should be 2 MiB", {},

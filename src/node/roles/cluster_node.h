@@ -119,6 +119,7 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] LogService* log_service() override { return &log_feed_; }
 
  private:
+  [[nodiscard]] NodeStatus OwnStatus() const;
   [[nodiscard]] JoinResponse MayTakePart(std::int64_t recorded_position);
   [[noreturn]] void HealOrExit(const std::string& why, std::span<const NodeStatus> others) const;
   // The members of this node's cluster that have responded recently.

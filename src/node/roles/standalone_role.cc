@@ -4,7 +4,10 @@
 
 #include "base/exit_codes.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
+#include "base/os/posix_file.h"
 #include "base/os/smooth_clock.h"
+#include "base/os/text_file.h"
 #include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
@@ -19,6 +22,12 @@
 
 namespace lockstep {
 namespace {
+
+bool CanWriteTo(const std::string& directory) {
+  const std::string path = directory + "/write-probe";
+  const bool works = ReplaceTextFile(path, "probe").ok();
+  return works && RemoveFile(path).ok();
+}
 
 class StandaloneRole final : public NodeRole {
  public:
@@ -79,8 +88,10 @@ class StandaloneRole final : public NodeRole {
 
   void Watch() override {
     LogPoolSizes();
-    if (sequencer_->needs_restart()) {
-      LogError("storage", "{}. The disk has failed", sequencer_->StorageError());
+    // While the disk still fails, this process serves more than a new one could.
+    if (sequencer_->needs_restart() && CanWriteTo(data_part::kJournal.In(config_.data_directory))) {
+      LogError("storage", "exiting, so that the next start repairs the log: {}",
+               sequencer_->StorageError());
       std::_Exit(kExitLogFailed);
     }
     if (parts().history.NeedsRestart()) {

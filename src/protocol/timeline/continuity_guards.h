@@ -29,7 +29,7 @@ enum class ContinuityGuard : std::uint8_t {
 
   // What the first run after a start does, because the disks may have gone back.
   kStartIds,          // moves ids beyond any that may be lost
-  kStartAddresses,    // retires unused addresses
+  kStartAddresses,    // holds unused addresses back
   kStartWitnesses,    // keeps markets and money closed until the witnesses have compared the log
   kStartRevocations,  // and until the peers have handed over their revocations
 

@@ -8,6 +8,7 @@
 #include <span>
 #include <string_view>
 
+#include "base/time_units.h"
 #include "lockstep_sbe/TimelineRowKind.h"
 #include "lockstep_sbe/TimelineStep.h"
 #include "lockstep_sbe/TimelineStepKind.h"
@@ -44,7 +45,7 @@ inline constexpr std::uint8_t kTimelineClosesMarkets = 1;       // BEGIN, HOLD
 inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
 inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
 inline constexpr std::uint8_t kTimelineCredited = 8;            // END
-inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN
+inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN; PROCEED: the addresses
 // The witnesses for which RUN begins to wait, and for which PROCEED ends the wait.
 inline constexpr std::uint8_t kTimelineCoordinator = 32;
 inline constexpr std::uint8_t kTimelineSecondSite = 64;
@@ -52,6 +53,10 @@ inline constexpr std::uint8_t kTimelineWitnesses = kTimelineCoordinator | kTimel
 // Like a witness, but API keys wait for it instead of the markets.
 inline constexpr std::uint8_t kTimelineRevocations = 128;
 inline constexpr std::uint8_t kTimelineWaits = kTimelineWitnesses | kTimelineRevocations;
+
+// A witness that had stopped looking this long before the log's end knows nothing about what came
+// after that end.
+inline constexpr std::int64_t kMaxUnseenNs = 5 * kNsPerSecond;
 
 // Snapshots store the next three records byte for byte.
 struct TimelineState {

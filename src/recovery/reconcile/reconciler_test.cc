@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <map>
@@ -42,7 +43,8 @@ class ReconcilerTest : public ::testing::Test {
     clusters_.clear();
     for (const std::string& name : options_.clusters) {
       LossyCluster& cluster = clusters_.try_emplace(name, now_ns_, crossings_kept).first->second;
-      cluster.Send(fmt::format("activate_rules rules={} known_by_all=9", rules));
+      cluster.Send(
+          fmt::format("activate_rules rules={} known_by_all={}", rules, std::max(rules, 9)));
       cluster.Send("create_asset asset=1 name=A1");
       cluster.Send("create_asset asset=2 name=A2");
     }
@@ -233,6 +235,81 @@ TEST_F(ReconcilerTest, AStartRepeatsNoIdOrAddressAndStopsNothing) {
   A().Send("add_deposit_address network=N address=first");
   A().Send("add_deposit_address network=N address=second");
   EXPECT_THAT(A().Send("assign_deposit_address account=2 network=N"), HasSubstr("second"));
+}
+
+class HeldAddressesTest : public ReconcilerTest {
+ protected:
+  HeldAddressesTest() {
+    Open(10);
+    OfferWithdrawals();
+    for (const std::string address : {"one", "two", "three"}) {
+      A().Send("add_deposit_address network=N address=" + address);
+    }
+  }
+
+  // Returns the time at which the log had ended.
+  std::int64_t Start(int witnesses = 0) {
+    const std::int64_t ended_ns = now_ns_;
+    now_ns_ += 60 * kNsPerSecond;
+    A().Send(fmt::format("timeline_step run number={} options={}", now_ns_,
+                         kTimelineAfterStart | witnesses));
+    A().RollBack(A().BackUp());
+    return ended_ns;
+  }
+  void Confirm(std::int64_t seen_ns) {
+    A().Send(fmt::format("timeline_step proceed timeline={} options=16 number={}",
+                         A().engine().Timeline().id, seen_ns));
+  }
+  std::string Assign(int account) {
+    return A().Send(fmt::format("assign_deposit_address account={} network=N", account));
+  }
+};
+
+TEST_F(HeldAddressesTest, OnlyAWitnessThatSawTheLogsEndReturnsThem) {
+  const std::int64_t ended_ns = Start();
+  Confirm(ended_ns - kMaxUnseenNs - 1);
+  Confirm(ended_ns + 1);
+  EXPECT_THAT(Assign(1), HasSubstr("no_unused_address"));
+  Start();
+  Confirm(ended_ns - kMaxUnseenNs);
+  EXPECT_THAT(Assign(1), HasSubstr("address=one"));
+  Confirm(ended_ns);
+  EXPECT_THAT(Assign(2), HasSubstr("address=two"));
+}
+
+TEST_F(HeldAddressesTest, AWitnessOfALaterStartReturnsOnlyThatStartsAddresses) {
+  Start();
+  A().Send("add_deposit_address network=N address=four");
+  Confirm(Start());
+  EXPECT_THAT(Assign(1), HasSubstr("address=four"));
+  EXPECT_THAT(Assign(2), HasSubstr("no_unused_address"));
+}
+
+TEST_F(HeldAddressesTest, ThoseThatWereGivenOrRetiredMeanwhileStayOut) {
+  const std::int64_t ended_ns = Start();
+  A().Send("add_deposit_address network=N address=four");
+  EXPECT_THAT(Assign(1), HasSubstr("address=four"));
+  A().Send("change_deposit_address target=1 network=N address=one");
+  A().Send("change_deposit_address network=N address=three");
+  Confirm(ended_ns);
+  EXPECT_THAT(Assign(1), HasSubstr("address=one"));
+  EXPECT_THAT(Assign(2), HasSubstr("address=two"));
+  EXPECT_THAT(Assign(3), HasSubstr("no_unused_address"));
+  EXPECT_THAT(A().Send("credit_deposit asset=2 network=N address=two amount=5 external_id=x"),
+              HasSubstr("account=2"));
+}
+
+TEST_F(HeldAddressesTest, ALossRetiresThemWhicheverWitnessCallsFirst) {
+  const std::int64_t ended_ns = Start(kTimelineSecondSite);
+  const auto started = A().BackUp();
+  Confirm(ended_ns);
+  EXPECT_THAT(Assign(1), HasSubstr("no_unused_address"));
+  A().Restore(A().BackUp());
+  EXPECT_THAT(Assign(1), HasSubstr("no_unused_address"));
+
+  A().Restore(started);
+  Confirm(ended_ns);
+  EXPECT_THAT(Assign(1), HasSubstr("no_unused_address"));
 }
 
 TEST_F(ReconcilerTest, AStartWaitsForEachWitness) {

@@ -183,6 +183,7 @@ std::string ToJson(const NodeStatus& status) {
       json.Field("name", pool.name);
       json.Field("size", pool.size);
     });
+    json.Field("appliedNs", status.applied_ns);
     json.Field("timeline", status.timeline);
     json.Field("unreconciled", status.is_unreconciled);
     if (status.lost_after >= 0) {
@@ -233,6 +234,7 @@ Result<NodeStatus> ParseNodeStatus(std::string_view json) {
       pool.Take("name", size.name);
       pool.Take("size", size.size);
     });
+    reader.Take("appliedNs", status.applied_ns);
     reader.Take("timeline", status.timeline);
     reader.Take("unreconciled", status.is_unreconciled);
     reader.Take("lostAfterPosition", status.lost_after);

@@ -67,6 +67,7 @@ struct NodeStatus {
   bool is_held = false;
   std::int64_t committed = 0;  // log positions
   std::int64_t applied = 0;
+  std::int64_t applied_ns = 0;      // the log time of that entry; 0: an earlier version
   std::int64_t snapshot = 0;        // of the newest valid snapshot; 0: none
   std::int64_t older_snapshot = 0;  // of the previous snapshot; the log after it is still needed
   std::int64_t log_start = -1;      // where this node's recorded log begins; -1: not known yet

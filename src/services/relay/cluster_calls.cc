@@ -36,9 +36,9 @@ constexpr std::chrono::milliseconds kMaxPause{100};
 constexpr std::chrono::milliseconds kMinAttempt{50};
 constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
 // The headers that a node reads. All others concern only the client's connection to this process.
-constexpr std::array<std::string_view, 6> kForwardedHeaders = {
-    "X-MBX-APIKEY", "Authorization",          "X-MBX-TIME-UNIT",
-    "Content-Type", RequestTraces::kIdHeader, kPointHeader};
+constexpr std::array<std::string_view, 7> kForwardedHeaders = {
+    "X-MBX-APIKEY",           "Authorization", "X-MBX-TIME-UNIT", "Content-Type",
+    RequestTraces::kIdHeader, kPointHeader,    kWatchingHeader};
 
 // "https://host:port/path" → "https://host:port"; empty: the text is not a URL.
 std::string OriginOf(std::string_view url) {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/hex.h"
+#include "base/os/lost_pages.h"
 #include "base/power_of_ten.h"
 #include "protocol/decimal.h"
 
@@ -76,6 +77,7 @@ PlayChain::PlayChain(std::string path, sqlite3* database)
     : path_(std::move(path)), database_(database, sqlite3_close) {}
 
 Result<PlayChain> PlayChain::Open(const std::string& path, IfMissing if_missing) {
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path + "-wal"));
   sqlite3* database = nullptr;
   const int creates = if_missing == IfMissing::kCreate ? SQLITE_OPEN_CREATE : 0;
   const int opened =

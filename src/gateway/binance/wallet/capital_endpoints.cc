@@ -1,6 +1,8 @@
 #include "gateway/binance/wallet/capital_endpoints.h"
 
+#include <chrono>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -23,11 +25,13 @@
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
+#include "net/http_request.h"
 #include "protocol/custody.h"
 #include "protocol/query_kind.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/timeline/continuity_guards.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -100,6 +104,35 @@ void CapitalEndpoints::Submit(const ApiCall& call, const CommandBytes& command) 
   });
 }
 
+// A witness that had not seen an assignment would confirm a start that has lost it.
+class CapitalEndpoints::AddressReply final : public ApiReply,
+                                             public std::enable_shared_from_this<AddressReply> {
+ public:
+  AddressReply(CapitalEndpoints& owner, std::shared_ptr<ApiReply> client)
+      : owner_(owner), client_(std::move(client)) {}
+
+  void Send(ApiResponse response) override {
+    const int tries =
+        response.status == kHttpOk ? std::chrono::nanoseconds(kMaxUnseenNs) / kPause : 0;
+    SendWhenWitnessed(owner_.state_.PositionToRead(), std::move(response), tries);
+  }
+
+ private:
+  static constexpr std::chrono::milliseconds kPause{20};
+
+  void SendWhenWitnessed(std::int64_t position, ApiResponse response, int tries_left) const {
+    if (tries_left == 0 || owner_.is_witnessed_(position)) {
+      return client_->Send(std::move(response));
+    }
+    owner_.loop_.After(kPause, [self = shared_from_this(), position, response, tries_left] {
+      self->SendWhenWitnessed(position, response, tries_left - 1);
+    });
+  }
+
+  CapitalEndpoints& owner_;
+  const std::shared_ptr<ApiReply> client_;
+};
+
 void CapitalEndpoints::ShowDepositAddress(const ApiCall& original, ParameterReader& reader) {
   const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
   const NetworkName network = ReadNetworkOf(reader, asset);
@@ -114,6 +147,9 @@ void CapitalEndpoints::ShowDepositAddress(const ApiCall& original, ParameterRead
   ApiCall call = original;
   if (HasGuard(ContinuityGuard::kHoldDepositAddress)) {
     call.reply = offsite_.InFrontOf(original.reply);
+  }
+  if (is_witnessed_ != nullptr) {
+    call.reply = std::make_shared<AddressReply>(*this, std::move(call.reply));
   }
   const auto respond = [this, call, coin = asset.name, network](const QueryResponse& response) {
     for (const CustodyRows::Address& row : response.custody.addresses) {

@@ -1,7 +1,10 @@
 // A customer's deposit address, withdrawals and allowlist.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <string>
+#include <utility>
 
 #include "auth/key_store.h"
 #include "gateway/binance/common/endpoint_group.h"
@@ -12,11 +15,18 @@ namespace lockstep {
 
 class CapitalEndpoints : public EndpointGroup {
  public:
-  CapitalEndpoints(const EndpointContext& context, const KeyStore& keys, ClusterMembership* cluster,
-                   IoThread& loop)
-      : EndpointGroup(context), keys_(keys), offsite_(cluster, context.state.clock, loop) {}
+  using IsWitnessed = std::function<bool(std::int64_t position)>;
 
-  // The first request on a network assigns the address. Each response waits for the second site.
+  CapitalEndpoints(const EndpointContext& context, const KeyStore& keys, ClusterMembership* cluster,
+                   IoThread& loop, IsWitnessed is_witnessed)
+      : EndpointGroup(context),
+        keys_(keys),
+        offsite_(cluster, context.state.clock, loop),
+        loop_(loop),
+        is_witnessed_(std::move(is_witnessed)) {}
+
+  // The first request on a network assigns the address. Each response waits for the second site,
+  // and for the witnesses that could confirm a later start.
   void ShowDepositAddress(const ApiCall& original, ParameterReader& reader);
   void Withdraw(const ApiCall& call, ParameterReader& reader);
   void Cancel(const ApiCall& call, ParameterReader& reader);
@@ -25,6 +35,8 @@ class CapitalEndpoints : public EndpointGroup {
   void ChangeAllowlist(const ApiCall& call, ParameterReader& reader, bool is_removal);
 
  private:
+  class AddressReply;
+
   // Reads the optional `network`, which must offer the asset.
   [[nodiscard]] NetworkName ReadNetworkOf(ParameterReader& reader, const AssetInfo& asset) const;
   // Sub-accounts would multiply a user's daily limits.
@@ -36,6 +48,8 @@ class CapitalEndpoints : public EndpointGroup {
 
   const KeyStore& keys_;
   OffsiteReplies offsite_;
+  IoThread& loop_;
+  const IsWitnessed is_witnessed_;
 };
 
 }  // namespace lockstep

@@ -1,0 +1,172 @@
+// A device fails some writes, and then works again. Linux keeps the unwritten pages readable, so a
+// store that is opened next sees data that a later power loss would take away.
+
+#include <fcntl.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <memory>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "auth/audit/audit_chain.h"
+#include "auth/audit/audit_file.h"
+#include "base/os/lost_pages.h"
+#include "base/os/posix_file.h"
+#include "base/os/text_file.h"
+#include "services/store/sqlite_store.h"
+#include "testing/faults/fault_fixture.h"
+#include "testing/faults/power_disks.h"
+#include "testing/support/temporary_directory.h"
+
+namespace lockstep::testing_system {
+namespace {
+
+class LostPagesTest : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    auto disks = PowerDisks::Make({directory_.Path("disk")});
+    if (!disks) {
+      GTEST_SKIP() << "disks that fail need loop devices and mke2fs";
+    }
+    disks_ = std::move(*disks);
+  }
+
+  void LosePower() {
+    ASSERT_TRUE(disks_->CutPower(0).ok());
+    ASSERT_TRUE(disks_->RestorePower(0).ok());
+  }
+
+  // Writes a text after a hole, and has the kernel fail to store it.
+  void LoseText() {
+    const auto file = OpenFile(path_, O_WRONLY | O_CREAT);
+    ASSERT_TRUE(file && disks_->FailWrites(0).ok());
+    ASSERT_TRUE(WriteAt(file->get(), path_, std::as_bytes(std::span(text_)), kHoleBytes).ok());
+    disks_->WriteBack(0);
+    while (CheckWriteback(path_).ok()) {
+    }
+    ASSERT_TRUE(disks_->AcceptWrites(0).ok());
+  }
+
+  [[nodiscard]] bool HasText() const {
+    return ReadWholeTextFile(path_).value_or("") == std::string(kHoleBytes, '\0') + text_;
+  }
+
+  static constexpr std::int64_t kHoleBytes = 4'000'000;
+  const TemporaryDirectory directory_;
+  const std::string path_ = directory_.Path("disk/file");
+  const std::string text_ = std::string(300'000, 'x');
+  std::unique_ptr<PowerDisks> disks_;
+};
+
+// The kernel's behaviour, without which the other tests would prove nothing.
+TEST_F(LostPagesTest, ALaterSyncSucceedsAndWritesNothing) {
+  ASSERT_NO_FATAL_FAILURE(LoseText());
+  ASSERT_TRUE(disks_->Sync(0).ok() || disks_->Sync(0).ok());
+  EXPECT_TRUE(HasText());
+  LosePower();
+  EXPECT_FALSE(HasText());
+}
+
+TEST_F(LostPagesTest, TheyAreWrittenAgainOnceTheDiskWorks) {
+  ASSERT_NO_FATAL_FAILURE(LoseText());
+  ASSERT_TRUE(disks_->FailWrites(0).ok());
+  EXPECT_FALSE(RewriteLostPages(path_).ok());
+  ASSERT_TRUE(disks_->AcceptWrites(0).ok());
+  EXPECT_TRUE(RewriteLostPages(path_).ok());
+  LosePower();
+  EXPECT_TRUE(HasText());
+}
+
+// The store of the Auth service and of the Coordinator.
+TEST_F(LostPagesTest, ARecordStoreKeepsTheCommitsAfterAFailedOne) {
+  const auto commit = [&](SqliteStore& store, const std::string& name) {
+    const RecordWrite write{.name = name, .value = std::vector<std::byte>(text_.size())};
+    return store.Commit(std::span(&write, 1)).ok();
+  };
+  // A child process ends without closing the store, which would empty its write-ahead log.
+  EXPECT_EXIT(
+      {
+        auto store = SqliteStore::Open(path_).value();
+        std::_Exit(disks_->FailWrites(0).ok() && !commit(*store, "failed") ? 0 : 1);
+      },
+      ::testing::ExitedWithCode(0), "");
+  ASSERT_TRUE(disks_->AcceptWrites(0).ok());
+  EXPECT_EXIT(
+      {
+        auto store = SqliteStore::Open(path_).value();
+        std::_Exit(commit(*store, "acknowledged") ? 0 : 1);
+      },
+      ::testing::ExitedWithCode(0), "");
+  LosePower();
+  EXPECT_TRUE(SqliteStore::Open(path_).value()->Read("acknowledged").value());
+}
+
+TEST_F(LostPagesTest, AnAuditLogKeepsTheLinesAfterAFailedOne) {
+  const auto open_and_append = [&] {
+    AuditFile file = AuditFile::Open(path_).value();
+    std::string line;
+    const AuditLink link =
+        AppendAuditLine(line, file.last(), 1, R"("text":")" + text_.substr(0, 20'000) + "\"");
+    return file.Append(line, link, 0).ok();
+  };
+  ASSERT_TRUE(open_and_append());
+  ASSERT_TRUE(disks_->FailWrites(0).ok());
+  ASSERT_FALSE(open_and_append());
+  ASSERT_TRUE(disks_->AcceptWrites(0).ok());
+  ASSERT_TRUE(open_and_append());
+  LosePower();
+  const auto file = AuditFile::Open(path_);
+  ASSERT_TRUE(file) << file.error().message();
+  EXPECT_EQ(file->last().number, 3U);
+}
+
+// The parameter is `file_sync`. Other members would fill a hole in a log, so the cluster has one.
+class FailingDeviceTest : public FaultTest, public ::testing::WithParamInterface<int> {
+ protected:
+  void SetUp() override {
+    StartHosts({.members = 1, .cluster_settings = "file_sync = " + std::to_string(GetParam())},
+               {.standby = true});
+  }
+};
+
+TEST_P(FailingDeviceTest, AMemberAndItsStandbyLoseNothingAtALaterPowerLoss) {
+  StartTraders(200);
+  AwaitTrading();
+  const pid_t first = cluster().pid(0);
+  while (cluster().pid(0) == first && !HasFailure()) {
+    FailDisk(0, kDevice, "*", std::chrono::seconds(1));
+  }
+  AwaitTrading(200);
+  ASSERT_TRUE(Await([&] { return FailDisk(1, kDevice, "*", std::chrono::seconds(1)); }));
+  standby().Kill();
+  ASSERT_TRUE(standby().Start().ok());
+  AwaitTrading(200);
+  StopTraders();
+  CompareStandby();
+
+  cluster().Kill(0);
+  standby().Kill();
+  for (const int host : {0, 1}) {
+    ASSERT_TRUE(disks().Sync(host).ok() || disks().Sync(host).ok());
+    ASSERT_TRUE(disks().CutPower(host).ok() && disks().RestorePower(host).ok());
+  }
+  Start(0);
+  ASSERT_TRUE(standby().Start().ok());
+  AwaitCompleteLogs();
+  StopAndCompare();
+  CompareStandby();
+  EXPECT_THAT(cluster().Tail(10'000), ::testing::Not(::testing::HasSubstr("has lost its entries")));
+}
+
+INSTANTIATE_TEST_SUITE_P(FileSync, FailingDeviceTest, ::testing::Values(0, 1),
+                         ::testing::PrintToStringParamName());
+
+}  // namespace
+}  // namespace lockstep::testing_system
