@@ -57,8 +57,8 @@ Result<std::unique_ptr<PowerDisks>> PowerDisks::Make(const std::vector<std::stri
     Status status =
         Shell(fmt::format("mkdir -p '{0}' '{0}.store' && mount -n -t tmpfs -o size=2G store "
                           "'{0}.store' && cd '{0}.store' && truncate -s 2G image && "
-                          "mke2fs -t ext4 -q -b 4096 -N 4096 -J size=16,location=8M "
-                          "-E lazy_journal_init=1 image && fallocate -l 25M image",
+                          "mke2fs -t ext4 -q -b 4096 -N 4096 -J size=16,location=3M "
+                          "-E lazy_journal_init=1 image && fallocate -l 19M image",
                           path));
     status = status.ok() ? MountImage(path) : status;
     if (!status.ok()) {
