@@ -51,7 +51,12 @@ void HistoryWriter::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable() && !stopping_);
   thread_ = std::thread([this] {
     ConfigureThread("history", ThreadKind::kBackground);
-    Run();
+    while (!stopping_.load()) {
+      if (!DoWork()) {
+        Sleep();
+      }
+    }
+    Finish();
   });
 }
 
@@ -158,15 +163,6 @@ bool HistoryWriter::HasStoppedRecording() const {
 }
 
 // ---- the history thread ----
-
-void HistoryWriter::Run() {
-  while (!stopping_.load()) {
-    if (!DoWork()) {
-      Sleep();
-    }
-  }
-  Finish();
-}
 
 // On a busy machine, a low-priority thread would never catch up. During a migration, the symbol's
 // clients wait for history.

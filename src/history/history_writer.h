@@ -94,6 +94,7 @@ class HistoryWriter {
   }
   // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
+  // See HistoryRecorder::NeedsRestart.
   [[nodiscard]] bool NeedsRestart() const;
   [[nodiscard]] bool HasProblem() const { return lost_.load() || has_write_failure_.load(); }
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return row_writer_.first_gap(); }
@@ -101,7 +102,6 @@ class HistoryWriter {
   void RejectQueriesAfterGap(bool rejects) { rejects_after_gap_.store(rejects); }
 
  private:
-  void Run();
   // Runs one duty cycle. Returns true if there was work.
   bool DoWork();
   bool ProcessEvents();

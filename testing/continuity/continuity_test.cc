@@ -111,7 +111,7 @@ constexpr auto kOmissions = std::to_array<Omission>({
     {"TimelineMoney", ContinuityGuard::kTimelineMoney, 350},
     {"TimelineMarkets", ContinuityGuard::kTimelineMarkets, 62},
     {"StartIds", ContinuityGuard::kStartIds, 536},
-    {"StartAddresses", ContinuityGuard::kStartAddresses, 984},
+    {"StartAddresses", ContinuityGuard::kStartAddresses, 1896},
     {"StartWitnesses", ContinuityGuard::kStartWitnesses, 56},
     {"StartRevocations", ContinuityGuard::kStartRevocations, 552},
     {"PointCheck", ContinuityGuard::kPointCheck, 761},

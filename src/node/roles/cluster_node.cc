@@ -421,7 +421,7 @@ void ClusterNode::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge("lockstep_cluster_log_in_doubt",
                    "1: this node's log may lack entries that it has acknowledged", {},
                    [this] { return recovery_.is_in_doubt() ? 1.0 : 0.0; });
-  // Nobody needs to be told for ever that a single node has no spare.
+  // A single node never has a spare, and must not raise an alert for ever.
   if (parts_.config.members.size() > 1) {
     metrics.AddGauge(
         "lockstep_cluster_spare_members",
