@@ -93,6 +93,7 @@ bool TimelineKeeper::IsEpochOpened() const {
 
 void TimelineKeeper::Step(std::int64_t monotonic_ns) {
   const std::scoped_lock lock(mutex_);
+  stepped_ns_ = monotonic_ns;
   const Progress now = parts_.progress();
   if (loss_.cause == TimelineCause::kNewLog && now.epoch != 0 && now.rules >= kRulesOfTimelines &&
       IsLossOpen(loss_, now)) {
@@ -192,15 +193,15 @@ void TimelineKeeper::ConfirmStart(const LogPoint& point) {
 void TimelineKeeper::NoteWatcher(std::uint64_t account, const LogPoint& point) {
   const std::scoped_lock lock(mutex_);
   if (parts_.started_ns) {
-    watchers_[account] = point;
+    watchers_[account] = {.position = point.position, .called_ns = stepped_ns_};
   }
 }
 
 bool TimelineKeeper::IsWitnessed(std::int64_t position) const {
   const std::scoped_lock lock(mutex_);
-  const std::int64_t now_ns = parts_.progress().time_ns;
   return std::ranges::all_of(watchers_, [&](const auto& watcher) {
-    return watcher.second.position >= position || now_ns - watcher.second.time_ns > kMaxUnseenNs;
+    return watcher.second.position >= position ||
+           stepped_ns_ - watcher.second.called_ns > kMaxUnseenNs;
   });
 }
 

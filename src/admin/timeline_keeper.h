@@ -91,6 +91,11 @@ class TimelineKeeper final : public TimelineListener {
   [[nodiscard]] std::optional<LogPoint> Point() const;
 
  private:
+  struct Watcher {
+    std::int64_t position = 0;
+    std::int64_t called_ns = 0;  // monotonic
+  };
+
   [[nodiscard]] bool IsLossOpen(const LossNote& loss, const Progress& now) const;
   [[nodiscard]] bool IsRunApplied() const;
   // Empty if the log lacks the run.
@@ -115,9 +120,10 @@ class TimelineKeeper final : public TimelineListener {
   std::uint64_t applied_run_ = 0;  // this node's newest run in the log
   bool is_run_submitted_ = false;
   std::int64_t start_follows_ns_ = 0;  // the log's time before the start that this node has logged
-  std::map<std::uint64_t, LogPoint> watchers_;  // by account
-  std::int64_t returned_for_ns_ = 0;            // the last argument of ReturnAddresses
-  std::optional<std::int64_t> wait_ends_ns_;    // monotonic
+  std::map<std::uint64_t, Watcher> watchers_;  // by account
+  std::int64_t stepped_ns_ = 0;                // monotonic, because an idle log's time stands still
+  std::int64_t returned_for_ns_ = 0;           // the last argument of ReturnAddresses
+  std::optional<std::int64_t> wait_ends_ns_;   // monotonic
   std::int64_t last_position_ = 0;
   std::optional<std::int64_t> progress_ns_;  // monotonic; when Step first saw that position
   bool is_log_stalled_ = false;

@@ -12,6 +12,7 @@ from clusters import Clusters
 from custody import ConnectorProcess, api_at
 from exchange import LOCKSTEP, wait_until
 from machine import preloaded
+from signed_api import Unavailable
 from test_custody import Operator, code_of
 from test_edge_accounts import WithAuth
 from test_offsite import is_held, site  # noqa: F401
@@ -41,6 +42,8 @@ def test_a_standalone_exchange_exits_once_its_disk_works_again(failing, tmp_path
     with Site(tmp_path) as exchange:
         acknowledged = exchange.order()
         with failing(f"{exchange.data}/journal/*"):
+            with pytest.raises(Unavailable):
+                exchange.order()
             wait_until(lambda: "storage" in page(exchange.address, "/healthz"))
             assert exchange.process.poll() is None
         assert exchange.process.wait(240) == 4
@@ -111,5 +114,11 @@ def test_the_example_connector_credits_a_deposit_once(failing, tmp_path):
             wait_until(lambda: code_of(customer.call, "GET", "/sapi/v1/capital/deposit/address", coin="USDT") == 0)
             with failing(f"{connector.file}*"):
                 connector.chain.send(customer.call("GET", "/sapi/v1/capital/deposit/address", coin="USDT")["address"], "USDT", "5")
-            wait_until(lambda: not connector.chain.unreported_deposits())
+
+            def has_reported():
+                if connector.process.poll():
+                    connector.start()
+                return not connector.chain.unreported_deposits() and connector.process.poll() is None
+
+            wait_until(has_reported)
             assert len(customer.call("GET", "/sapi/v1/capital/deposit/hisrec")) == 1

@@ -215,7 +215,7 @@ TEST_F(TimelineKeeperTest, APositionIsWitnessedOnceEveryWatcherHasItOrHasGoneSil
   restarted.keeper.NoteWatcher(2, restarted.Point());
   EXPECT_TRUE(restarted.keeper.IsWitnessed(early.position));
   EXPECT_FALSE(restarted.keeper.IsWitnessed(restarted.position()));
-  restarted.keeper.NoteWatcher(1, {.time_ns = -kMaxUnseenNs, .position = early.position});
+  restarted.keeper.Step(kMaxUnseenNs + 1);
   EXPECT_TRUE(restarted.keeper.IsWitnessed(restarted.position()));
 }
 
