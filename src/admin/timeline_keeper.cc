@@ -93,7 +93,12 @@ bool TimelineKeeper::IsEpochOpened() const {
 
 void TimelineKeeper::Step(std::int64_t monotonic_ns) {
   const std::scoped_lock lock(mutex_);
-  stepped_ns_ = monotonic_ns;
+  for (auto& [account, watcher] : watchers_) {
+    watcher.called_ns = watcher.called_ns.value_or(monotonic_ns);
+  }
+  std::erase_if(watchers_, [&](const auto& watcher) {
+    return watcher.second.called_ns < monotonic_ns - kMaxUnseenNs;
+  });
   const Progress now = parts_.progress();
   if (loss_.cause == TimelineCause::kNewLog && now.epoch != 0 && now.rules >= kRulesOfTimelines &&
       IsLossOpen(loss_, now)) {
@@ -193,16 +198,14 @@ void TimelineKeeper::ConfirmStart(const LogPoint& point) {
 void TimelineKeeper::NoteWatcher(std::uint64_t account, const LogPoint& point) {
   const std::scoped_lock lock(mutex_);
   if (parts_.started_ns) {
-    watchers_[account] = {.position = point.position, .called_ns = stepped_ns_};
+    watchers_[account] = {.position = point.position};
   }
 }
 
 bool TimelineKeeper::IsWitnessed(std::int64_t position) const {
   const std::scoped_lock lock(mutex_);
-  return std::ranges::all_of(watchers_, [&](const auto& watcher) {
-    return watcher.second.position >= position ||
-           stepped_ns_ - watcher.second.called_ns > kMaxUnseenNs;
-  });
+  return std::ranges::all_of(
+      watchers_, [&](const auto& watcher) { return watcher.second.position >= position; });
 }
 
 void TimelineKeeper::ReturnAddresses(std::int64_t seen_ns, const Progress& now) {

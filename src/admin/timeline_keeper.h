@@ -93,7 +93,8 @@ class TimelineKeeper final : public TimelineListener {
  private:
   struct Watcher {
     std::int64_t position = 0;
-    std::int64_t called_ns = 0;  // monotonic
+    // Of the first Step after its call. An idle log's own time stands still.
+    std::optional<std::int64_t> called_ns{};
   };
 
   [[nodiscard]] bool IsLossOpen(const LossNote& loss, const Progress& now) const;
@@ -121,7 +122,6 @@ class TimelineKeeper final : public TimelineListener {
   bool is_run_submitted_ = false;
   std::int64_t start_follows_ns_ = 0;  // the log's time before the start that this node has logged
   std::map<std::uint64_t, Watcher> watchers_;  // by account
-  std::int64_t stepped_ns_ = 0;                // monotonic, because an idle log's time stands still
   std::int64_t returned_for_ns_ = 0;           // the last argument of ReturnAddresses
   std::optional<std::int64_t> wait_ends_ns_;   // monotonic
   std::int64_t last_position_ = 0;

@@ -121,4 +121,4 @@ def test_the_example_connector_credits_a_deposit_once(failing, tmp_path):
                 return not connector.chain.unreported_deposits() and connector.process.poll() is None
 
             wait_until(has_reported)
-            assert len(customer.call("GET", "/sapi/v1/capital/deposit/hisrec")) == 1
+            assert [row["amount"] for row in customer.call("GET", "/sapi/v1/capital/deposit/hisrec") if row["address"]] == ["5.00000000"]

@@ -215,7 +215,9 @@ TEST_F(TimelineKeeperTest, APositionIsWitnessedOnceEveryWatcherHasItOrHasGoneSil
   restarted.keeper.NoteWatcher(2, restarted.Point());
   EXPECT_TRUE(restarted.keeper.IsWitnessed(early.position));
   EXPECT_FALSE(restarted.keeper.IsWitnessed(restarted.position()));
-  restarted.keeper.Step(kMaxUnseenNs + 1);
+  restarted.keeper.Step(2 * kMaxUnseenNs);
+  EXPECT_FALSE(restarted.keeper.IsWitnessed(restarted.position()));
+  restarted.keeper.Step(3 * kMaxUnseenNs + 1);
   EXPECT_TRUE(restarted.keeper.IsWitnessed(restarted.position()));
 }
 
