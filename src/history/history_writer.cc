@@ -51,7 +51,12 @@ void HistoryWriter::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable() && !stopping_);
   thread_ = std::thread([this] {
     ConfigureThread("history", ThreadKind::kBackground);
-    Run();
+    while (!stopping_.load()) {
+      if (!DoWork()) {
+        Sleep();
+      }
+    }
+    Finish();
   });
 }
 
@@ -147,21 +152,17 @@ Status HistoryWriter::Problem() const {
   return loss_.ok() ? write_failure_ : loss_;
 }
 
+bool HistoryWriter::NeedsRestart() const {
+  const std::lock_guard lock(problem_mutex_);
+  return loss_.code() == StatusCode::kIoError && write_failure_.ok();
+}
+
 bool HistoryWriter::HasStoppedRecording() const {
   return lost_.load() && backlog_.Empty() && block_offset_ == block_.size() &&
          (row_writer_.in_entry() || !row_writer_.HasPending());
 }
 
 // ---- the history thread ----
-
-void HistoryWriter::Run() {
-  while (!stopping_.load()) {
-    if (!DoWork()) {
-      Sleep();
-    }
-  }
-  Finish();
-}
 
 // On a busy machine, a low-priority thread would never catch up. During a migration, the symbol's
 // clients wait for history.

@@ -94,13 +94,14 @@ class HistoryWriter {
   }
   // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
+  // See HistoryRecorder::NeedsRestart.
+  [[nodiscard]] bool NeedsRestart() const;
   [[nodiscard]] bool HasProblem() const { return lost_.load() || has_write_failure_.load(); }
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return row_writer_.first_gap(); }
   [[nodiscard]] const HistoryTrail& trail() const { return trail_; }
   void RejectQueriesAfterGap(bool rejects) { rejects_after_gap_.store(rejects); }
 
  private:
-  void Run();
   // Runs one duty cycle. Returns true if there was work.
   bool DoWork();
   bool ProcessEvents();

@@ -1,12 +1,18 @@
 // A standalone exchange: its log is a journal on its own disk, and it always leads.
+#include <cstdlib>
 #include <ctime>
 
+#include "base/exit_codes.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
+#include "base/os/posix_file.h"
 #include "base/os/smooth_clock.h"
+#include "base/os/text_file.h"
 #include "base/threads/pending_stop.h"
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/lost_parts.h"
+#include "node/recovery/restart.h"
 #include "node/recovery/start_marks.h"
 #include "node/roles/node_role.h"
 #include "node/roles/status_route.h"
@@ -16,6 +22,12 @@
 
 namespace lockstep {
 namespace {
+
+bool CanWriteTo(const std::string& directory) {
+  const std::string path = directory + "/write-probe";
+  const bool works = ReplaceTextFile(path, "probe").ok();
+  return works && RemoveFile(path).ok();
+}
 
 class StandaloneRole final : public NodeRole {
  public:
@@ -73,7 +85,19 @@ class StandaloneRole final : public NodeRole {
   // by then. So they must precede the first client's command.
   void OnCaughtUp() override { LogPoolSizes(); }
   void OnServing() override { RecordParts(config_); }
-  void Watch() override { LogPoolSizes(); }
+
+  void Watch() override {
+    LogPoolSizes();
+    // While the disk still fails, this process serves more than a new one could.
+    if (sequencer_->needs_restart() && CanWriteTo(data_part::kJournal.In(config_.data_directory))) {
+      LogError("storage", "exiting, so that the next start repairs the log: {}",
+               sequencer_->StorageError());
+      std::_Exit(kExitLogFailed);
+    }
+    if (parts().history.NeedsRestart()) {
+      RestartForHistory(parts().history.Problem());
+    }
+  }
 
   void Stop(const Clients& /*clients*/) override {
     if (has_read_marks_ && !sequencer_->storage_failed()) {
