@@ -367,6 +367,52 @@ def test_a_planned_switch_to_three_members_loses_nothing(sites):
     assert sites.timeline()["cause"] == "RESTORE"
 
 
+def test_a_promoted_standby_grows_without_a_loss_or_a_timeline(sites):
+    sites.await_caught_up()
+    sites.kill_standby()
+    sites.set_cut(True)
+    assert "orders could be lost" in cluster_command("promote", "--planned", "--config", sites.standby_config).stderr
+    assert not (sites.standby_data / "promotion.json").exists()
+    sites.set_cut(False)
+    assert promote(sites.standby_config, "--planned")["complete"]
+    sites.start_standby()
+
+    def as_member(settings):
+        members = member_tables(map(addresses, [int(sites.standby_address.split(":")[1]), *sites.http[1:]]))
+        return settings.split("[[cluster.members]]")[0].replace('member = "standby"', "member = 0") + members + NO_RATE_LIMITS + "orders_per_10_seconds = 0\n"
+
+    def is_waiting(member, text):
+        status = page(sites.members[member], "/cluster/v1/status")
+        return text in status and json.loads(status)["logBase"] > 0
+
+    sites.members[0], alone = sites.standby_address, sites.standby_config.read_text()
+    with sites.load() as accepted:
+        for member in MEMBERS:
+            sites.kill(member)
+        for member in (1, 2):
+            config = sites.data / f"node{member}.toml"
+            config.write_text(as_member(config.read_text()))
+            shutil.rmtree(sites.data / f"node{member}")
+            sites.start(member)
+        wait_until(lambda: all(is_waiting(member, "member 0 still runs as a cluster of one") for member in (1, 2)), TIMEOUT_S)
+        await_more(accepted)
+        # The two are a majority, but lack the newest orders.
+        sites.kill_standby()
+        wait_until(lambda: all(is_waiting(member, "member 0 must respond first") for member in (1, 2)), TIMEOUT_S)
+        sites.kill(2)
+        sites.standby_config.write_text(as_member(alone))
+        sites.start_standby()
+        await_more(accepted)
+        sites.start(2)
+        wait_until(lambda: sites.serves(1) and sites.serves(2), TIMEOUT_S)
+    sites.kill_standby()
+    sites.await_order(sites.members[1])
+    assert ids_of(accepted).items() <= sites.orders_at(sites.members[1]).items()
+    assert sites.member_status(1)["timeline"] == 0
+    sites.standby_config.write_text(alone)
+    assert sites.start_standby().wait(TIMEOUT_S) == 2 and "would be a second cluster" in sites.standby_output()
+
+
 @pytest.mark.parametrize("sites", [2], indirect=True)
 def test_a_lease_stops_a_cluster_that_no_fence_reaches(sites):
     old = sites.members[0]

@@ -140,6 +140,8 @@ void AddPromoteCommands(CLI::App& cluster, const std::shared_ptr<ClusterArgument
                      "New directory for a seed from which more members start; default: one member");
   promote.add_flag("--force", own->options.force,
                    "Go on even if the old cluster responds but cannot be fenced or drained");
+  promote.add_flag("--planned", own->options.is_planned, "Stop rather than lose an order")
+      ->excludes("--force");
   promote.add_option("--s3-settings", own->options.s3_settings,
                      "File with the AWS_* variables for offsite_store; default: the environment");
   promote.final_callback(

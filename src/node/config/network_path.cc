@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "net/address.h"
 #include "net/client/resolve.h"
@@ -112,7 +113,13 @@ std::size_t ChooseMtu(const ExchangeConfig& config) {
   const std::size_t recorded = log ? static_cast<std::size_t>(log->mtu) : 0;
   // A corrupt value must not stop the node from starting and healing.
   const bool is_valid = recorded >= kStandardMtu && recorded <= kJumboMtu && recorded % 32 == 0;
-  return is_valid ? recorded : MtuOfPaths(config);
+  if (is_valid) {
+    return recorded;
+  }
+  // A log keeps its MTU, and a promoted standby does not know the paths to its future members.
+  const bool may_grow = config.members.size() == 1 &&
+                        access(data_part::kPromotion.In(config.data_directory).c_str(), F_OK) == 0;
+  return may_grow ? kStandardMtu : MtuOfPaths(config);
 }
 
 MemberLinks InspectMemberLinks(const ExchangeConfig& config) {

@@ -42,9 +42,9 @@ class OldCluster {
   [[nodiscard]] std::size_t fenced_members() const { return fenced_members_; }
   // Whether the standby has every entry that the cluster has committed.
   [[nodiscard]] bool is_drained() const { return is_drained_; }
+  [[nodiscard]] bool MajorityResponds() const { return 2 * responding_.size() > addresses_.size(); }
 
  private:
-  [[nodiscard]] bool MajorityResponds() const { return 2 * responding_.size() > addresses_.size(); }
   // Returns the position of the cluster's last entry, or -1 if that is not certain yet.
   std::int64_t SendFence(const Fence& fence);
   // Succeeds if one of the responding members does.

@@ -75,6 +75,7 @@ class Promotion {
   Result<std::int64_t> TakeOverLog(StateMachine& state);
   Result<Fence> Begin(const StandbyProgress& progress);
   Status UnlessForced(const Status& status) const;
+  Status CheckPlanned(bool loses_nothing) const;
   Status AwaitLease() const;
   void WriteReport(const SeedSummary& summary);
   Status ExportSeed(const std::string& from, const BackupManifest& manifest) const;
@@ -170,9 +171,11 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
   };
   LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.CatchUp()));
   LOCKSTEP_RETURN_IF_ERROR(check_state());
+  LOCKSTEP_RETURN_IF_ERROR(CheckPlanned(old.MajorityResponds()));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto fence, Begin(old.progress()));
   LogInfo("promote", "fencing the old cluster");
   LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.FenceAndDrain(fence)));
+  LOCKSTEP_RETURN_IF_ERROR(CheckPlanned(old.is_drained()));
   if (!old.is_drained() && !config_.offsite_store.empty()) {
     LogInfo("promote", "fencing the backup store, and fetching its log");
     LOCKSTEP_RETURN_IF_ERROR(
@@ -207,6 +210,15 @@ Status Promotion::UnlessForced(const Status& status) const {
     return Status::Ok();
   }
   return {status.code(), status.message() + ". Remove the cause and repeat, or add --force"};
+}
+
+Status Promotion::CheckPlanned(bool loses_nothing) const {
+  if (loses_nothing || !options_.is_planned) {
+    return Status::Ok();
+  }
+  return {StatusCode::kUnavailable,
+          "no majority of the old cluster responds, so orders could be lost. Repeat this command "
+          "when it does, or promote without --planned"};
 }
 
 Status Promotion::AwaitLease() const {

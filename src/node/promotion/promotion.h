@@ -22,6 +22,8 @@ struct PromotionOptions {
   std::string seed;
   // Goes on although the old cluster responds and cannot be fenced or drained, or its digest differs.
   bool force = false;
+  // Fails rather than lose an entry.
+  bool is_planned = false;
   // The file with the credentials for `offsite_store`; empty: the environment has them.
   std::string s3_settings{};
 };

@@ -24,6 +24,7 @@ Result<std::optional<PromotionRecord>> ReadPromotionRecord(const std::string& da
                              .report = reader.Text("report"),
                              .report_json = reader.Text("reportJson"),
                              .is_done = reader.Flag("done")};
+    reader.Take("grown", record->has_grown);
     return Status::Ok();
   });
 }
@@ -31,6 +32,7 @@ Result<std::optional<PromotionRecord>> ReadPromotionRecord(const std::string& da
 Status WritePromotionRecord(const std::string& data_directory, const PromotionRecord& record) {
   const std::string text = JsonObject([&](JsonWriter& json) {
     json.Field("done", record.is_done);
+    json.Field("grown", record.has_grown);
     json.Field("seed", record.seed);
     json.Field("position", record.position);
     json.Field("report", record.report);
@@ -51,6 +53,11 @@ Status ApplyPromotion(ExchangeConfig& config) {
     return {StatusCode::kInvalidArgument,
             "the promotion of this standby is unfinished: repeat the promote command"};
   }
+  if ((*record)->has_grown && config.is_standby) {
+    return {StatusCode::kInvalidArgument,
+            "this promoted standby has other members by now, and would be a second cluster without "
+            "them: set cluster.member, and list them all in [[cluster.members]]"};
+  }
   if (!config.is_standby) {
     return Status::Ok();
   }
@@ -66,6 +73,16 @@ Status ApplyPromotion(ExchangeConfig& config) {
   config.standby_lease_seconds = 0;
   config.offsite_store.clear();  // that store belongs to the old cluster
   return Status::Ok();
+}
+
+Status NoteGrowth(const ExchangeConfig& config) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto record, ReadPromotionRecord(config.data_directory));
+  // A seed already rules out a start with the standby's settings.
+  if (!record || record->has_grown || !record->seed.empty() || config.members.size() == 1) {
+    return Status::Ok();
+  }
+  record->has_grown = true;
+  return WritePromotionRecord(config.data_directory, *record);
 }
 
 }  // namespace lockstep

@@ -19,6 +19,7 @@ struct PromotionRecord {
   std::string report{};
   std::string report_json{};
   bool is_done = false;
+  bool has_grown = false;  // other members have joined, and may trade without this node
 };
 
 // Returns nullopt if no promotion has begun. kCorruption, kIoError.
@@ -28,7 +29,10 @@ struct PromotionRecord {
                                           const PromotionRecord& record);
 
 // Turns the settings of a promoted standby into those of a cluster with one member. Fails if the
-// promotion is unfinished, or if it made a seed and the settings do not name the new members.
+// promotion is unfinished, or if there are more members and the settings do not name them.
 [[nodiscard]] Status ApplyPromotion(ExchangeConfig& config);
+
+// Call before a member takes part in elections. Does nothing unless it is a promoted standby.
+[[nodiscard]] Status NoteGrowth(const ExchangeConfig& config);
 
 }  // namespace lockstep

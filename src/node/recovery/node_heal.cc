@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "base/exit_codes.h"
 #include "base/logging.h"
@@ -31,6 +32,8 @@
 #include "sequencer/aeron/recording/recorded_end.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/members/heal_rule.h"
+#include "sequencer/members/join_gate.h"
+#include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"
 
 namespace lockstep {
@@ -61,15 +64,16 @@ class Healer {
 
   [[nodiscard]] Status Run() {
     for (std::size_t failed = 0; !IsStopSignalPending();) {
-      const HealResponse response =
-          FindHealDonors(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
+      const std::vector<NodeStatus> others = others_.Fresh(kFreshStatusNs);
+      const HealResponse response = FindHealDonors(own_, others, config_.members.size());
       if (response.donors.empty()) {
         Wait("the majority still needs this node's data: " + response.why_not, kPollIntervalNs);
         continue;
       }
       // After a failure, for example at a donor on an older release, try the other donors first.
       const std::int32_t donor = response.donors[failed % response.donors.size()];
-      const Status taken = CopyFrom(donor);
+      const Status taken =
+          CopyFrom(donor, RunsAlone(*std::ranges::find(others, donor, &NodeStatus::member)));
       if (taken.ok()) {
         return taken;
       }
@@ -91,7 +95,7 @@ class Healer {
     nanosleep(&pause, nullptr);
   }
 
-  [[nodiscard]] Status CopyFrom(std::int32_t donor) {
+  [[nodiscard]] Status CopyFrom(std::int32_t donor, bool runs_alone) {
     const auto all = MembersOf(config_, false);
     const auto& address = std::ranges::find(all, donor, &MemberAddresses::id)->HttpAddress();
     LOCKSTEP_ASSIGN_OR_RETURN(auto credentials, MemberCredentials(config_));
@@ -110,7 +114,9 @@ class Healer {
                           page_.SetProgress(done, total);
                           ExitOnStopSignal();
                         });
-    const Status taken = manifest ? Replace(*manifest) : manifest.error();
+    Status taken = manifest ? Status::Ok() : manifest.error();
+    taken = taken.ok() && runs_alone ? MarkAsJoining(donor, incoming) : taken;
+    taken = taken.ok() ? Replace(*manifest) : taken;
     if (!taken.ok()) {
       DropIncoming(data);
       page_.SetProgress(0, 0);
@@ -119,6 +125,16 @@ class Healer {
     LogInfo("heal", "this node now has the data of member {}: position {}, {:.1f} MiB", donor,
             manifest->position, static_cast<double>(manifest->TotalBytes()) / kBytesPerMib);
     return taken;
+  }
+
+  [[nodiscard]] Status MarkAsJoining(std::int32_t donor, const std::string& incoming) const {
+    AcceptedLoss joining{.stage = AcceptedLoss::Stage::kJoining};
+    for (const ClusterMember& member : config_.members) {
+      if (member.id != donor && member.id != config_.member) {
+        joining.given_up.push_back(member.id);
+      }
+    }
+    return joining.Write(incoming);
   }
 
   // A copy may take minutes and is worthless if incomplete, so exit immediately.

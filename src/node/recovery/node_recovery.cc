@@ -133,8 +133,14 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
 }
 
 std::string NodeRecovery::AnnounceLoss(const LastEntry& best, std::span<const NodeStatus> others) {
-  const TimelineCause cause =
-      CauseOfLoss(accepted_loss().stage, sequencer_.log_doubt(), best.term >= 0);
+  const AcceptedLoss loss = accepted_loss();
+  const auto is_intact_donor = [&](const NodeStatus& other) {
+    return std::ranges::count(loss.given_up, other.member) == 0 && other.log_doubt.empty();
+  };
+  if (loss.stage == AcceptedLoss::Stage::kJoining && std::ranges::any_of(others, is_intact_donor)) {
+    return {};
+  }
+  const TimelineCause cause = CauseOfLoss(loss.stage, sequencer_.log_doubt(), best.term >= 0);
   // During a new cluster's first election, logs appear while its members are still in doubt.
   if (was_admitted_ || cause == TimelineCause::kNone ||
       !MayHaveLostEntries(others, config_.members.size())) {

@@ -92,7 +92,7 @@ Result<AcceptedLoss> AcceptedLoss::Read(const std::string& data_directory) {
   std::istringstream numbers(text);
   unsigned number = 0;
   if (!(numbers >> number >> loss.end.term >> loss.end.position) ||
-      number > std::to_underlying(Stage::kCopiedBack)) {
+      number > std::to_underlying(Stage::kJoining)) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }
   loss.stage = static_cast<Stage>(number);

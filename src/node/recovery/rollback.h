@@ -37,6 +37,9 @@ struct AcceptedLoss {
     kReusedSeed = 6,  // a cluster may have run from this seed before
     kBegunAnew = 7,   // --begin-anew has set the remains of the log aside
     kCopiedBack = 8,  // the data directory is a copy
+    // Until this member follows a leader. It has copied a cluster of one and has never acknowledged an
+    // entry, so it needs to hear only from the member that it copied:
+    kJoining = 9,
   };
 
   // kCorruption, kIoError.

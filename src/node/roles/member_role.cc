@@ -6,6 +6,7 @@
 #include "base/logging.h"
 #include "base/time_units.h"
 #include "node/config/network_path.h"
+#include "node/promotion/promotion_record.h"
 #include "node/recovery/lost_parts.h"
 #include "node/recovery/node_heal.h"
 #include "node/roles/cluster_node.h"
@@ -39,7 +40,7 @@ class MemberRole final : public ReplicaRole {
   std::unique_ptr<Sequencer> MakeSequencer(const LogParts& log) override {
     AeronOptions aeron = HealingAeronOptions(config_, log.clock);
     aeron.snapshot_gate = log.snapshot_gate;
-    aeron.await_admission = [this](std::int64_t end) { return node_->AwaitAdmission(end); };
+    aeron.await_admission = [this](std::int64_t end) { return AwaitAdmission(end); };
     aeron.may_take_part = [this](std::int64_t end) { return node_->MayCanvass(end); };
     auto sequencer = std::make_unique<AeronSequencer>(
         std::move(aeron), log.leadership, [&driver = log.driver] { driver.OnIngressClosed(); },
@@ -140,6 +141,15 @@ class MemberRole final : public ReplicaRole {
   Result<std::int64_t> RecoverOwnLog() override {
     LOCKSTEP_RETURN_IF_ERROR(RecoverLog(*sequencer_, kRepublishBytes));
     return sequencer_->applied_position();
+  }
+
+  Admission AwaitAdmission(std::int64_t recorded_position) {
+    const Admission admission = node_->AwaitAdmission(recorded_position);
+    if (const Status noted = admission == Admission::kNever ? Status::Ok() : NoteGrowth(config_);
+        !noted.ok()) {
+      LogWarning("cluster", "{}", noted.message());
+    }
+    return admission;
   }
 
   void AddOffsiteWait(Metrics& metrics, std::vector<WebRoute>& routes) {

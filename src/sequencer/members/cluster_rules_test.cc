@@ -284,6 +284,20 @@ std::vector<std::int32_t> DonorsAmong(const std::vector<NodeStatus>& others, std
   return response.donors;
 }
 
+TEST(JoinGate, ANewMemberOnlyCopiesAClusterOfOne) {
+  std::vector<NodeStatus> others = Majority();
+  others[0].members.resize(1);
+  others[1] = Other(2, ClusterRole::kCandidate, -1, -1, 0);
+  EXPECT_TRUE(MayJoin({.member = 0}, others, 3).needs_reseed);
+  EXPECT_FALSE(MayJoin(kNewcomer, others, 3).needs_reseed);
+  EXPECT_EQ(DonorsAmong(others), std::vector{1});
+  // While it starts, it looks like any member that waits for an election.
+  others[0].role = ClusterRole::kCandidate;
+  EXPECT_FALSE(Joins(others, 3));
+  others[0].members.resize(3);
+  EXPECT_TRUE(Joins(others, 3));
+}
+
 TEST(HealRule, PrefersFollowersAsDonors) {
   auto nodes = Majority();
   EXPECT_EQ(DonorsAmong(nodes), (std::vector{2, 1}));

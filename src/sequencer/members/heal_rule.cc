@@ -45,7 +45,7 @@ HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> oth
       majority.push_back(&node);
     }
   }
-  if (majority.size() < cluster_size / 2 + 1) {
+  if (majority.size() < (RunsAlone(*leader) ? 1 : cluster_size / 2 + 1)) {
     return Deny("no majority follows " + leader_text + ", with the same digests");
   }
   if (leader->committed < own.recorded) {

@@ -37,6 +37,11 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
   if (std::string why = ReseedReason(newcomer, others); !why.empty()) {
     return {.needs_reseed = true, .why_not = std::move(why)};
   }
+  if (const auto lone = std::ranges::find_if(others, RunsAlone); lone != others.end()) {
+    return {
+        .needs_reseed = newcomer.recorded <= newcomer.log_base,
+        .why_not = "member " + std::to_string(lone->member) + " still runs as a cluster of one"};
+  }
   const std::size_t majority = cluster_size / 2 + 1;
   if (others.size() + 1 < majority) {
     return Deny("only " + std::to_string(others.size()) + " of " +

@@ -9,6 +9,9 @@
 // entries.
 // If there is no leader, for example after all nodes were down, every node is needed and may join.
 // A node whose log is in doubt must also pass recovery_rule.h.
+//
+// A cluster of one grows when its member restarts with more members in its settings. Until then it
+// commits alone, so the new members only copy its data, and take part in no election.
 #pragma once
 
 #include <cstddef>
@@ -34,6 +37,9 @@ struct Newcomer {
   std::int64_t recorded = 0;  // position at which the node's recorded log ends
   std::int64_t log_base = 0;  // see NodeStatus
 };
+
+// Whether the node's settings name no other member.
+[[nodiscard]] inline bool RunsAlone(const NodeStatus& node) { return node.members.size() == 1; }
 
 // `others` holds the status of each other node that has responded.
 [[nodiscard]] JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
