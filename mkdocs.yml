@@ -110,6 +110,7 @@ nav:
           - docs/standby.md
           - docs/offsite.md
           - docs/promotion.md
+          - docs/second-site.md
           - docs/timelines.md
   - Reference:
       - docs/settings.md

@@ -68,7 +68,7 @@ class ChangingSite(Site):
         self.operator.run("for key in cluster/*/auth-master.key; do cp master.key.next $key; done")
         hosts[0].run(f"{auth} rotate-token-key")
 
-    def apply_under_load(self, what, change=None):
+    def apply_under_load(self, what, change=None, max_wait_s=MAX_WAIT_S):
         for trader in (self.buyer, self.seller):
             trader.log_in()
         began = time.monotonic()
@@ -78,7 +78,7 @@ class ChangingSite(Site):
         print(f"{what}: {time.monotonic() - began:.0f} s, {orders} orders, longest wait {longest_s:.2f} s", flush=True)
         self.assertEqual((load.failures, load.lost_orders()), ([], []))
         with self.subTest(what):
-            self.assertLess(longest_s, MAX_WAIT_S, load.longest_s)
+            self.assertLess(longest_s, max_wait_s, load.longest_s)
 
 
 class WholeExchange(ChangingSite):

@@ -155,6 +155,7 @@ soak_layout() {
   setup operators
   ./dev package debian
   LOCKSTEP_LAYOUT_FULL=1 stage layout python3 testing/deploy/layout_test.py
+  stage second-site python3 testing/deploy/second_site_test.py
 }
 
 soak_operators() { counted_stage operators ./dev operators; }

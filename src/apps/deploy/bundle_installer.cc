@@ -8,13 +8,16 @@
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <thread>
+#include <vector>
 
 #include "apps/deploy/host_system.h"
 #include "apps/deploy/install_checks.h"
 #include "apps/deploy/layout/host_bundle.h"
+#include "apps/deploy/layout/host_role.h"
 #include "base/os/data_owner.h"
 #include "base/status.h"
 #include "base/strings.h"
@@ -79,23 +82,30 @@ Status CheckRecordsHaveMoved(const HostBundle& bundle) {
   return Status::Ok();
 }
 
+HostRole RoleIn(TextsByName& record) {
+  return {.identity = record["host"], .moves = LeadingNumber<std::int64_t>(record["moves"])};
+}
+
+std::string IdentityOf(const HostBundle& bundle) {
+  return bundle.role + " of cluster " + bundle.cluster_id;
+}
+
 // Returns the record of the previous installation, or a new record.
-Result<TextsByName> CheckInstallation(const InstallOptions& options, const HostBundle& bundle) {
-  ExchangeConfig config;
+Result<TextsByName> CheckInstallation(const InstallOptions& options, const HostBundle& bundle,
+                                      ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(CheckContents(options.bundle, bundle, config));
   LOCKSTEP_RETURN_IF_ERROR(CheckPrerequisites());
-  const std::string identity = bundle.role + " of cluster " + bundle.cluster_id;
+  const std::string identity = IdentityOf(bundle);
   TextsByName record = ParseFields(ReadExactly(kInstallRecord).value_or(""));
   if (record.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(options.is_behind_nat ? Status::Ok() : CheckOwnAddress(bundle));
     LOCKSTEP_RETURN_IF_ERROR(bundle.HasNode() ? CheckTunnelNetwork(bundle) : Status::Ok());
     LOCKSTEP_RETURN_IF_ERROR(CheckNoData(config));
     record["host"] = identity;
-  } else if (record["host"] != identity) {
-    return Error(
-        StatusCode::kInvalidArgument,
-        fmt::format("this host is {}, but the bundle is for {}", record["host"], identity));
+    record["moves"] = std::to_string(bundle.moves);
   }
+  LOCKSTEP_RETURN_IF_ERROR(CheckRole(RoleIn(record), {identity, bundle.moves},
+                                     config.data_directory, options.only_checks));
   if (options.is_update) {
     LOCKSTEP_RETURN_IF_ERROR(CheckUpdate(bundle, record));
   }
@@ -136,15 +146,19 @@ Status InstallFile(const BundleFile& file, const std::string& bytes, const std::
   return PlaceFile(path, bytes, file.owner.c_str(), file.mode);
 }
 
-// Stops the services that the previous bundle had and this one lacks, and removes their files.
-Status RemoveLeftovers(const HostBundle& bundle, TextsByName& record) {
-  const std::vector<std::string> units = bundle.Units();
-  for (const std::string_view unit : SplitAt(record["units"], ' ')) {
-    if (!unit.empty() && std::ranges::find(units, unit) == units.end()) {
+Status StopUnits(const std::string& units, const std::vector<std::string>& except) {
+  for (const std::string_view unit : SplitAt(units, ' ')) {
+    if (!unit.empty() && std::ranges::find(except, unit) == except.end()) {
       LOCKSTEP_RETURN_IF_ERROR(
           RunProgram({"systemctl", "disable", "--quiet", "--now", std::string(unit)}));
     }
   }
+  return Status::Ok();
+}
+
+// Stops the services that the previous bundle had and this one lacks, and removes their files.
+Status RemoveLeftovers(const HostBundle& bundle, TextsByName& record) {
+  LOCKSTEP_RETURN_IF_ERROR(StopUnits(record["units"], bundle.Units()));
   const std::vector<BundleFile> placements = bundle.Placements();
   std::erase_if(record, [&](const auto& entry) {
     const std::string& path = entry.first;
@@ -162,6 +176,8 @@ Status InstallFiles(const HostBundle& bundle, TextsByName record) {
     LOCKSTEP_RETURN_IF_ERROR(InstallFile(file, bytes, record[file.destination]));
     record[file.destination] = ChecksumOf(bytes);
   }
+  record["host"] = IdentityOf(bundle);
+  record["moves"] = std::to_string(bundle.moves);
   record["units"] = fmt::format("{}", fmt::join(bundle.Units(), " "));
   LOCKSTEP_RETURN_IF_ERROR(PlaceFile(kInstallRecord, FieldsText(record), "root", 0600));
   if (bundle.HasNode()) {
@@ -242,11 +258,16 @@ Status RunDoctor() {
 
 Status InstallBundle(const InstallOptions& options) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto bundle, ReadBundle(options.bundle));
-  LOCKSTEP_ASSIGN_OR_RETURN(auto record, CheckInstallation(options, bundle));
+  ExchangeConfig config;
+  LOCKSTEP_ASSIGN_OR_RETURN(auto record, CheckInstallation(options, bundle, config));
   if (options.only_checks) {
     return Status::Ok();
   }
   umask(022);  // the services must be able to read new directories and the class archive
+  if (const HostRole old = RoleIn(record); IsLeftBehind(old, {IdentityOf(bundle), bundle.moves})) {
+    LOCKSTEP_RETURN_IF_ERROR(StopUnits(record["units"] + " " + kTunnelUnit, {}));
+    LOCKSTEP_RETURN_IF_ERROR(SetFormerDataAside(config.data_directory, old.moves));
+  }
   LOCKSTEP_RETURN_IF_ERROR(options.is_update ? RemoveLeftovers(bundle, record) : Status::Ok());
   LOCKSTEP_RETURN_IF_ERROR(InstallFiles(bundle, record));
   LOCKSTEP_RETURN_IF_ERROR(RunProgram({"systemctl", "daemon-reload"}));

@@ -1,7 +1,8 @@
 // Installs a bundle on this host, and starts its tunnel, firewall and services.
 //
 // An installation can be repeated, and completes one that was interrupted. It never replaces data
-// or a file that the operator has edited on the host, and never restarts a running service.
+// or a file that the operator has edited on the host, and never restarts a running service. Only a
+// host that its cluster has left behind stops first, and sets its data aside (host_role.h).
 // Errors: kInvalidArgument if a check fails; nothing has changed then. Otherwise kIoError.
 // Threads: the main thread, before any other starts.
 #pragma once

@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <expected>
 #include <optional>
+#include <ranges>
 #include <string_view>
 #include <thread>
 
@@ -18,7 +19,6 @@
 #include "admin/api/admin_response.h"
 #include "admin/api/admin_route.h"
 #include "apps/admin/admin_command.h"
-#include "apps/deploy/layout/change_rules.h"
 #include "apps/deploy/service_keys.h"
 #include "base/clock.h"
 #include "base/time_units.h"
@@ -29,6 +29,7 @@
 #include "node/cluster/cluster_survey.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
+#include "sequencer/members/join_gate.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep::setup {
@@ -82,8 +83,9 @@ Result<std::string> FindClusterLeader(const std::vector<PlannedHost>& nodes) {
                        NotYet("cluster " + host.cluster + " has not activated rules 9"));
     }
   }
-  return std::unexpected(
-      NotYet("cluster " + nodes.front().cluster + " has no leader that knows the operator's key"));
+  return std::unexpected(NotYet("cluster " + nodes.front().cluster +
+                                " has no leader that knows the operator's key. If its site is "
+                                "lost, or a promotion is unfinished, see docs/promotion.md"));
 }
 
 // The hosts of both layouts, because an interrupted change may have replaced some.
@@ -150,6 +152,25 @@ std::set<std::string> LiveExchange::Serving(const std::vector<PlannedHost>& node
   return serving;
 }
 
+Status LiveExchange::CheckCopies(const std::vector<PlannedHost>& nodes) {
+  const auto first = StatusOfHost(nodes.front());
+  if (!first || first->is_public_part) {
+    return NotYet(nodes.front().name + " does not show its status");
+  }
+  if (!RunsAlone(*first)) {
+    return Status::Ok();  // an interrupted change has restarted it already
+  }
+  for (const PlannedHost& host : nodes | std::views::drop(1)) {
+    const auto status = host.IsStandby() ? std::nullopt : StatusOfHost(host);
+    const bool has_copy = status && status->log && status->log_base == first->log_base &&
+                          status->log->end.position > std::max(first->log_base, first->log_start);
+    if (host.IsStandby() ? !Serving(nodes).contains(host.name) : !has_copy) {
+      return NotYet(host.name + " has not yet copied the data of " + nodes.front().name);
+    }
+  }
+  return Status::Ok();
+}
+
 Result<LiveState> LiveExchange::Survey(const Layout& applied, const Layout& layout) const {
   LiveState live;
   LOCKSTEP_RETURN_IF_ERROR(Await([&] { return SurveyOnce(applied, layout, live = {}); }));
@@ -163,10 +184,10 @@ Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
       continue;
     }
     const std::vector<PlannedHost> nodes = NodesInEither(applied, layout, cluster.name);
-    for (const PlannedHost& host : nodes) {
+    for (const PlannedHost& host : applied.NodesOf(cluster.name)) {
       const auto status = host.IsStandby() ? StatusOfHost(host) : std::nullopt;
-      if (status && status->takes_commands) {
-        return RefusePromoted(host);
+      if (status && status->member >= 0 && status->role != ClusterRole::kStandby) {
+        live.promoted.insert(host.name);
       }
     }
     LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, FindClusterLeader(nodes));

@@ -10,8 +10,13 @@ namespace {
 
 Result<std::string> RunOnHost(const RemoteHost& host, const std::string& input,
                               const std::string& script) {
-  auto output = RunShell(fmt::format("{}{} {} {}", input, host.ssh, ShellWord("root@" + host.name),
-                                     ShellWord(script)));
+  // A script that wrote to a lost connection would die, perhaps between a node's stop and its start.
+  // So it prints only at its end, and the script of a repeated command waits for it.
+  const std::string whole = fmt::format(
+      R"(output=$(flock /run/lockstep-apply.lock sh -c {} 2>&1); code=$?; printf '%s\n' "$output"; exit $code)",
+      ShellWord(script));
+  auto output = RunShell(
+      fmt::format("{}{} {} {}", input, host.ssh, ShellWord("root@" + host.name), ShellWord(whole)));
   return output ? output
                 : Error(output.error().code(), host.name + ": " + output.error().message());
 }

@@ -50,6 +50,7 @@ class Rollout {
     LOCKSTEP_ASSIGN_OR_RETURN(auto exchange, ReadExchangeDirectory(options.directory));
     LOCKSTEP_ASSIGN_OR_RETURN(auto applied, ReadAppliedLayout(options.directory));
     exchange.SettleDefaults(applied.layout, layout);
+    exchange.SettleMoves(layout);
     LOCKSTEP_RETURN_IF_ERROR(CheckChange({layout, applied.layout, exchange}));
     LOCKSTEP_ASSIGN_OR_RETURN(auto live, LiveExchange::Open(options.directory, options.wait_s));
     Rollout rollout(options, {std::move(text), std::move(layout)}, std::move(applied),
@@ -86,8 +87,9 @@ class Rollout {
       }
     }
     for (const PlannedHost& host : layout().hosts) {
-      const bool is_expected =
-          state_.serving.contains(host.name) || applied_.layout.FindHost(host.name) == nullptr;
+      const bool is_expected = exchange_.former.contains(host.name) ||
+                               state_.serving.contains(host.name) ||
+                               applied_.layout.FindHost(host.name) == nullptr;
       LOCKSTEP_RETURN_IF_ERROR(host.HasNode() && is_expected && !steps_.empty() ? AwaitNode(host)
                                                                                 : Status::Ok());
     }
@@ -197,8 +199,15 @@ class Rollout {
     if (step.kind == ChangeStep::Kind::kRevokeKeys) {
       return RevokeOldKeys(step.service_key);
     }
+    if (step.kind == ChangeStep::Kind::kPromote) {
+      return Promote(*layout().FindHost(step.host));
+    }
     if (step.interrupts_node) {
       LOCKSTEP_RETURN_IF_ERROR(AwaitMajorityWithout(step.host));
+    }
+    if (step.ends_move) {
+      LOCKSTEP_RETURN_IF_ERROR(live_.Await(
+          [&] { return LiveExchange::CheckCopies(layout().NodesOf(step.bundle.cluster)); }));
     }
     if (step.kind == ChangeStep::Kind::kStopNode || step.kind == ChangeStep::Kind::kRetire) {
       Stop(step);
@@ -207,7 +216,20 @@ class Rollout {
     const std::string restarts =
         step.restarts.empty() ? "" : fmt::format("--restart {}", fmt::join(step.restarts, ","));
     LOCKSTEP_RETURN_IF_ERROR(Send(step, restarts, [&] { return KeepSentBundle(step.host); }));
+    // The old members stay until the new ones serve.
+    for (const PlannedHost& member : layout().MembersOf(step.bundle.cluster)) {
+      LOCKSTEP_RETURN_IF_ERROR(step.ends_move ? AwaitNode(member) : Status::Ok());
+    }
     return step.awaits_node ? AwaitNode(*layout().FindHost(step.host)) : Status::Ok();
+  }
+
+  // The node starts again in any case: a promotion that was refused leaves it a standby.
+  [[nodiscard]] Status Promote(const PlannedHost& host) const {
+    const auto promoted = Remote(host.name).Run(
+        fmt::format("systemctl stop {0} && lockstep cluster promote --planned --config {1}; "
+                    "code=$?; systemctl start {0}; exit $code",
+                    kNodeUnit, kInstalledSettings));
+    return promoted ? AwaitNode(host) : promoted.error();
   }
 
   [[nodiscard]] Status Send(const ChangeStep& step, const std::string& options,

@@ -207,6 +207,7 @@ HostBundle BundleMaker::Make(const PlannedHost& host) const {
     bundle.secrets.backup = own.backup.generation;
   }
   if (host.HasNode()) {
+    bundle.moves = layout_.FindCluster(host.cluster)->moves;
     AddNodeFiles(host, bundle.files);
   }
   AddServiceFiles(host, bundle.files);
@@ -221,6 +222,14 @@ void BundleMaker::AddNodeFiles(const PlannedHost& host, TextsByName& files) cons
                 {"unit-node.conf", NodeDropIn()},
                 {"unit-tunnel.conf", TunnelDropIn()},
                 {"unit-nftables.conf", NftablesDropIn()}});
+  // The old members ask this host for the fence, whenever they return. They know only its old key.
+  if (const auto before = exchange_.bundles.find(host.name);
+      before != exchange_.bundles.end() && host.member == 0) {
+    const std::string& old = before->second.files.at(kBundledTunnel);
+    if (old.contains(tunnel_keys_.at(host.name).private_key)) {
+      files[kBundledTunnel] += FormerPeersIn(old, files[kBundledTunnel]);
+    }
+  }
   if (files[kBundledTunnel].contains(kNamedEndpointMark)) {
     files.insert({{"find-peers.sh", PeerFinderScript()}, {"unit-peers.conf", PeerFinderUnit()}});
   }

@@ -4,7 +4,9 @@
 #include <fmt/ranges.h>
 #include <sodium.h>
 
+#include <algorithm>
 #include <array>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <string>
@@ -98,6 +100,21 @@ PersistentKeepalive = 25
                         kWireGuardPort, peer.tunnel_address);
   }
   return text;
+}
+
+std::string FormerPeersIn(std::string_view old_text, std::string_view new_text) {
+  std::string peers;
+  for (std::size_t at = old_text.find("\n# member "); at != std::string_view::npos;
+       at = old_text.find("\n# member ", at + 1)) {
+    const std::size_t end = old_text.find("\n\n", at);
+    const std::string_view peer =
+        old_text.substr(at, end == std::string_view::npos ? end : end + 1 - at);
+    const std::string_view address = peer.substr(std::min(peer.find("AllowedIPs"), peer.size()));
+    if (!new_text.contains(address.substr(0, address.find('\n')))) {
+      peers += peer;
+    }
+  }
+  return peers;
 }
 
 std::string PeerFinderScript() {

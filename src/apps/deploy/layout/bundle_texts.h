@@ -30,6 +30,8 @@ inline constexpr char kNamedEndpointMark[] = "#Named ";
 // For wg-quick. `keys` has all hosts by name; only the private key of `own` is written.
 [[nodiscard]] std::string WireGuardText(const Layout& plan, const PlannedHost& own,
                                         const std::map<std::string, TunnelKeys>& keys);
+// The members in an earlier WireGuardText whose addresses the new one does not use.
+[[nodiscard]] std::string FormerPeersIn(std::string_view old_text, std::string_view new_text);
 [[nodiscard]] std::string PeerFinderScript();
 [[nodiscard]] std::string PeerFinderUnit();
 [[nodiscard]] std::string FirewallText(const Layout& plan);

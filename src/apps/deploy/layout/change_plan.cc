@@ -69,8 +69,13 @@ class ChangePlanner {
         installed_(change.exchange.bundles) {}
 
   Result<std::vector<ChangeStep>> Plan() {
+    for (const PlannedHost& host : layout_.hosts) {
+      if (change_.exchange.IsMovingTo(layout_, host) && !live_.promoted.contains(host.name)) {
+        steps_.push_back({.kind = StepKind::kPromote, .host = host.name});
+      }
+    }
     // A new member needs its predecessor's tunnel address, and its peers must know its key.
-    Leave(StepKind::kStopNode);
+    Leave(StepKind::kStopNode, change_.exchange.bundles);
     UpdateTunnels();
     for (const PlannedHost& host : layout_.hosts) {
       if (!installed_.contains(host.name) && host.HasNode()) {
@@ -83,7 +88,8 @@ class ChangePlanner {
     }
     Administer(MapCommands(layout_, live_));
     UpdateAll();
-    Leave(StepKind::kRetire);
+    Leave(StepKind::kRetire, change_.exchange.bundles);
+    Leave(StepKind::kRetire, change_.exchange.former);
     Administer(MarketCommands(layout_, change_.applied, change_.exchange, live_));
     RevokeOldServiceKeys();
     LOCKSTEP_RETURN_IF_ERROR(RotateCertificates());
@@ -104,12 +110,20 @@ class ChangePlanner {
     CompareBundles(before, step);
     const bool is_trading = change_.applied.FindCluster(host.cluster) != nullptr;
     const bool restarts_node = IsAmong(step.restarts, kNodeUnit);
-    step.interrupts_node = is_trading && (restarts_node || cuts_tunnel);
-    step.awaits_node = is_trading && (restarts_node || is_new);
+    // The new members of a promoted standby wait until it restarts with a member's settings.
+    const bool is_held = is_trading && !host.IsStandby() && RunsAlone(host.cluster);
+    step.ends_move = !is_new && before.moves < bundle.moves;
+    step.interrupts_node = is_trading && !is_held && (restarts_node || cuts_tunnel);
+    step.awaits_node = is_trading && !is_held && (restarts_node || is_new);
     before = std::move(bundle);
     if (!step.files.empty() || !step.stops.empty()) {
       steps_.push_back(std::move(step));
     }
+  }
+
+  [[nodiscard]] bool RunsAlone(const std::string& cluster) const {
+    const auto first = installed_.find(layout_.MembersOf(cluster).front().name);
+    return first != installed_.end() && IsStandbyRole(first->second.role);
   }
 
   void UpdateAll() {
@@ -139,6 +153,8 @@ class ChangePlanner {
     if (const auto before = installed_.find(host.name);
         before != installed_.end() && host.HasNode()) {
       const TextsByName& files = before->second.files;
+      bundle.role = before->second.role;
+      bundle.moves = before->second.moves;
       // The backup reads these settings too, so it changes with the node.
       for (const char* name : {kBundledSettings, "unit-node.conf", "unit-backup.conf"}) {
         files.contains(name) ? void(bundle.files[name] = files.at(name))
@@ -148,8 +164,8 @@ class ChangePlanner {
     return bundle;
   }
 
-  void Leave(StepKind kind) {
-    for (const auto& [name, bundle] : change_.exchange.bundles) {
+  void Leave(StepKind kind, const BundlesByHost& bundles) {
+    for (const auto& [name, bundle] : bundles) {
       const bool is_replaced = std::ranges::any_of(layout_.hosts, [&](const PlannedHost& host) {
         return host.HasNode() && BundleRoleOf(layout_, host) == bundle.role;
       });
@@ -280,6 +296,11 @@ class ChangePlanner {
       if (step.awaits_node) {
         serving.insert(step.host);
       }
+      if (step.ends_move) {
+        for (const PlannedHost& member : layout_.MembersOf(step.bundle.cluster)) {
+          serving.insert(member.name);
+        }
+      }
     }
     return Status::Ok();
   }
@@ -306,6 +327,9 @@ std::string ChangeStep::Text() const {
   if (kind == Kind::kRevokeKeys) {
     return "revoke the old API key of " + service_key;
   }
+  if (kind == Kind::kPromote) {
+    return host + ": promote the standby, and fence the members; trading pauses";
+  }
   std::vector<std::string> parts;
   const auto add = [&parts](std::string_view verb, const std::vector<std::string>& names) {
     if (!names.empty()) {
@@ -316,6 +340,9 @@ std::string ChangeStep::Text() const {
   add("stop", stops);
   add("restart", restarts);
   add("start", starts);
+  if (ends_move) {
+    parts.push_back("become " + bundle.role + "; trading pauses");
+  }
   return fmt::format("{}: {}{}", host, kind == Kind::kRetire ? "leave the exchange; " : "",
                      fmt::join(parts, "; "));
 }

@@ -21,6 +21,7 @@ struct ChangeStep {
   enum class Kind : std::uint8_t {
     kInstall,  // on a new host
     kUpdate,
+    kPromote,   // a standby, while its cluster still runs
     kStopNode,  // of a host that is being replaced, and may be dead
     kRetire,    // stops all that is left on such a host
     kAdmin,
@@ -35,6 +36,7 @@ struct ChangeStep {
   std::vector<std::string> restarts{};
   std::vector<std::string> stops{};
   bool interrupts_node = false;  // so the other members must have a majority
+  bool ends_move = false;        // a cluster of one gains its members, which must have a copy
   bool awaits_node = false;      // the next step needs it to serve
   AdminWords words{};
   std::string service_key{};  // its name

@@ -9,11 +9,13 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "apps/deploy/layout/bundle_maker.h"
 #include "apps/deploy/layout/bundle_texts.h"
 #include "apps/deploy/layout/cluster_authority.h"
+#include "apps/deploy/layout/exchange_directory.h"
 #include "apps/deploy/layout/host_bundle.h"
 #include "apps/deploy/layout/layout.h"
 #include "apps/deploy/layout/layout_file.h"
@@ -26,9 +28,11 @@
 namespace lockstep::setup {
 namespace {
 
+using ::testing::AllOf;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
+using ::testing::Not;
 
 class ChangePlanTest : public testing::Test {
  protected:
@@ -68,8 +72,10 @@ class ChangePlanTest : public testing::Test {
     }
   }
   Result<std::vector<ChangeStep>> Plan() {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto layout, Parse(text_));
-    return PlanChange({layout, applied_, exchange_}, live_);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto layout, Parse(text_));
+    ExchangeDirectory exchange = exchange_;
+    exchange.SettleMoves(layout);
+    return PlanChange({layout, applied_, exchange}, live_);
   }
   std::string Refusal() {
     const auto plan = Plan();
@@ -88,6 +94,8 @@ class ChangePlanTest : public testing::Test {
       List(Parse(text_).value(), step.words[2]);
     } else if (step.kind == ChangeStep::Kind::kRetire) {
       exchange_.bundles.erase(step.host);
+    } else if (step.kind == ChangeStep::Kind::kPromote) {
+      live_.promoted.insert(step.host);
     } else if (step.kind == ChangeStep::Kind::kStopNode) {
       live_.serving.erase(step.host);
     } else {
@@ -107,6 +115,7 @@ class ChangePlanTest : public testing::Test {
       }
       if (plan->empty()) {
         applied_ = Parse(text_).value();
+        live_.promoted.clear();
         return;
       }
     }
@@ -121,7 +130,8 @@ class ChangePlanTest : public testing::Test {
       }
     }
     for (const PlannedCluster& cluster : applied_.clusters) {
-      EXPECT_TRUE(HasConnectedPair(cluster.name)) << cluster.name << " after " << step;
+      EXPECT_TRUE(!live_.promoted.empty() || HasConnectedPair(cluster.name))
+          << cluster.name << " after " << step;
     }
   }
   bool HasConnectedPair(const std::string& cluster) {
@@ -186,7 +196,7 @@ TEST_F(ChangePlanTest, NodesThatWereSetUpWithoutTheNewLimitsDoNotGetThem) {
   Layout wanted = Parse(text_).value();
   exchange_.SettleDefaults(applied_, wanted);
   EXPECT_THAT(NodeSettingsText(wanted, wanted.hosts.front()),
-              testing::Not(HasSubstr("free_commands_per_day")));
+              Not(HasSubstr("free_commands_per_day")));
 }
 
 TEST_F(ChangePlanTest, TheCoordinatorsRelayBeforeAnyNodeSeparatesDuties) {
@@ -247,6 +257,102 @@ TEST_F(ChangePlanTest, TheMapNeverReturnsToALostSite) {
   Apply(1'000);
   live_.map.clusters.front().nodes = {NodeAt(0, "198.51.100.1:8080", "198.51.100.1:9001", true)};
   EXPECT_THAT(Refusal(), HasSubstr("198.51.100.1 has been promoted"));
+}
+
+// Cluster B gets the standby 198.51.100.1.
+class MovePlanTest : public ChangePlanTest {
+ protected:
+  static constexpr char kMainSite[] =
+      "members = ['192.0.2.4', '192.0.2.5', '192.0.2.6']\nstandby = '198.51.100.1'";
+  static constexpr char kSecondSite[] =
+      "members = ['198.51.100.1', '198.51.100.2', '198.51.100.3']";
+
+  MovePlanTest() {
+    Edit(R"(members = ["192.0.2.4", "192.0.2.5", "192.0.2.6"])", kMainSite);
+    Apply(SIZE_MAX);
+  }
+  const std::string& Tunnel(const std::string& host) {
+    return exchange_.bundles.at(host).files.at(kBundledTunnel);
+  }
+  std::string PublicKey(const std::string& host) { return TunnelKeysIn(Tunnel(host))->public_key; }
+};
+
+TEST_F(MovePlanTest, APromotedStandbyRestartsOnceItsMembersHaveStarted) {
+  live_.promoted = live_.serving = {"198.51.100.1"};
+  EXPECT_THAT(Refusal(), HasSubstr("has been promoted: list it as the first member of cluster B"));
+  Edit(kMainSite, kSecondSite);
+  EXPECT_THAT(Texts(), ElementsAre("198.51.100.1: write wireguard.conf",
+                                   HasSubstr("198.51.100.2: install as member 1 of B"),
+                                   HasSubstr("198.51.100.3: install as member 2 of B"),
+                                   HasSubstr("cluster set B https://198.51.100.1:8080"),
+                                   HasSubstr("restart lockstep-node; become member 0 of B"),
+                                   HasSubstr("192.0.2.4: leave"), HasSubstr("192.0.2.5: leave"),
+                                   HasSubstr("192.0.2.6: leave")));
+}
+
+TEST_F(MovePlanTest, TheOldMembersStillReachTheFenceUntilItsKeyIsReplaced) {
+  const std::string old_member = PublicKey("192.0.2.5");
+  const std::string interface =
+      Tunnel("198.51.100.1").substr(0, Tunnel("198.51.100.1").find("MTU"));
+  Edit(kMainSite, kSecondSite);
+  Apply(SIZE_MAX);
+  Edit("198.51.100.3", "198.51.100.30");
+  const std::string replaced = PublicKey("198.51.100.3");
+  Apply(SIZE_MAX);
+  EXPECT_THAT(Tunnel("198.51.100.1"),
+              AllOf(HasSubstr(interface), HasSubstr(old_member), Not(HasSubstr(replaced))));
+  Edit("wireguard = 1", "wireguard = 2");
+  Apply(SIZE_MAX);
+  EXPECT_THAT(Tunnel("198.51.100.1"), Not(HasSubstr(old_member)));
+}
+
+TEST_F(MovePlanTest, AClusterMovesAwayAndBackWhereverThatIsInterrupted) {
+  const std::string away = std::string(kSecondSite) + "\nstandby = '192.0.2.4'";
+  const std::string settings = exchange_.bundles.at("192.0.2.5").files.at(kBundledSettings);
+  std::int64_t moves = 0;
+  for (const std::size_t steps : {std::size_t{1'000}, std::size_t{3}, std::size_t{6}}) {
+    for (const auto& [from, to] :
+         {std::pair<std::string, std::string>(kMainSite, away), {away, kMainSite}}) {
+      Edit(from, to);
+      EXPECT_THAT(Texts().front(), HasSubstr("promote the standby"));
+      Apply(steps);
+      ++moves;
+      EXPECT_TRUE(HasConnectedPair("B"));
+      EXPECT_EQ(exchange_.bundles.size(), 11);
+      for (const PlannedHost& host : applied_.NodesOf("B")) {
+        EXPECT_EQ(exchange_.bundles.at(host.name).moves, moves) << host.name;
+      }
+    }
+    EXPECT_EQ(exchange_.bundles.at("192.0.2.5").files.at(kBundledSettings), settings);
+  }
+}
+
+TEST_F(MovePlanTest, AnUnsafeMoveIsRefused) {
+  const auto refusal_of = [this](const std::string& from, const std::string& to) {
+    const std::string before = text_;
+    Edit(from, to);
+    const std::string refusal = Refusal();
+    text_ = before;
+    return refusal;
+  };
+  EXPECT_THAT(refusal_of(kMainSite, "members = ['192.0.2.4', '192.0.2.5', '198.51.100.1']"),
+              HasSubstr("list it as the first member"));
+  Edit(kMainSite, std::string(kMainSite) + "\nbackup.store = '/srv/first'");
+  Apply(SIZE_MAX);
+  Edit(kMainSite, kSecondSite);
+  EXPECT_THAT(Refusal(), HasSubstr("needs a new store"));
+  Edit("/srv/first", "/srv/second");
+  EXPECT_THAT(refusal_of("192.0.2.8", "192.0.2.5"), HasSubstr("has data of its cluster"));
+  live_.serving.erase("198.51.100.1");
+  EXPECT_THAT(Refusal(), HasSubstr("before that standby has caught up"));
+
+  live_.serving.insert("198.51.100.1");
+  const std::vector<ChangeStep> steps = Plan().value();
+  std::for_each_n(steps.begin(), 3, [this](const ChangeStep& step) { Take(step); });
+  EXPECT_THAT(refusal_of("'198.51.100.3'", "'198.51.100.3', 'x', 'y'"),
+              HasSubstr("cannot change during a move"));
+  EXPECT_THAT(refusal_of(kSecondSite, kMainSite), Not(HasSubstr("accepted")));
+  EXPECT_THAT(refusal_of("'198.51.100.1'", "'x'"), Not(HasSubstr("accepted")));
 }
 
 TEST_F(ChangePlanTest, EverySecretIsReplacedWhereverTheChangeIsInterrupted) {

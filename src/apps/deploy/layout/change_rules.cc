@@ -90,24 +90,55 @@ Status CheckBackupKeys(const Change& change) {
   return Status::Ok();
 }
 
-Status CheckCluster(const Change& change, const PlannedCluster& cluster) {
-  const PlannedCluster* const before = change.applied.FindCluster(cluster.name);
-  if (before == nullptr) {
-    return Status::Ok();
-  }
+// Also true while a move is being finished, when the bundles no longer show it.
+bool WasStandby(const Change& change, const PlannedHost& host) {
+  const PlannedHost* const before = change.applied.FindHost(host.name);
+  return before != nullptr && before->IsStandby() && before->cluster == host.cluster;
+}
+
+Status CheckMove(const Change& change, const PlannedCluster& cluster,
+                 const PlannedCluster& before) {
   const std::vector<PlannedHost> members = change.layout.MembersOf(cluster.name);
-  if (members.size() != change.applied.MembersOf(cluster.name).size()) {
+  for (const auto& [name, bundle] : change.exchange.bundles) {
+    if (bundle.cluster == cluster.name && bundle.moves == cluster.moves &&
+        MembersIn(bundle.files.at(kBundledSettings)) != members.size()) {
+      return RefuseChange(cluster.where, "the number of members cannot change during a move");
+    }
+  }
+  const std::string store = cluster.backup ? cluster.backup->store : cluster.offsite_store;
+  if (!store.empty() && store == (before.backup ? before.backup->store : before.offsite_store)) {
+    return RefuseChange(cluster.where, "a move begins a new log, whose backup needs a new store");
+  }
+  return Status::Ok();
+}
+
+Status CheckMembers(const Change& change, const PlannedCluster& cluster,
+                    const PlannedCluster& before) {
+  const std::vector<PlannedHost> members = change.layout.MembersOf(cluster.name);
+  if (WasStandby(change, members.front())) {
+    LOCKSTEP_RETURN_IF_ERROR(CheckMove(change, cluster, before));
+  } else if (members.size() != change.applied.MembersOf(cluster.name).size()) {
     return RefuseChange(cluster.where, "the number of members cannot change while a cluster runs");
   }
   const auto replaced = std::ranges::count_if(members, [&](const PlannedHost& member) {
     return !change.exchange.bundles.contains(member.name);
   });
-  if (2 * replaced > std::ssize(members)) {
+  if (2 * replaced > std::ssize(members) &&
+      !change.exchange.IsMovingTo(change.layout, members.front())) {
     return RefuseChange(cluster.where,
                         fmt::format("replacing {} of {} members at once would lose the majority, "
                                     "and the log with it: replace one at a time",
                                     replaced, members.size()));
   }
+  return Status::Ok();
+}
+
+Status CheckCluster(const Change& change, const PlannedCluster& cluster) {
+  const PlannedCluster* const before = change.applied.FindCluster(cluster.name);
+  if (before == nullptr) {
+    return Status::Ok();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckMembers(change, cluster, *before));
   if (before->backup && cluster.backup && before->backup->store == cluster.backup->store &&
       change.layout.encrypts_backups != change.applied.encrypts_backups) {
     return RefuseChange(cluster.where, "a change of encrypt_backups needs a new store");
@@ -125,12 +156,24 @@ Status CheckCluster(const Change& change, const PlannedCluster& cluster) {
 Status CheckHost(const Change& change, const PlannedHost& host) {
   const auto installed = change.exchange.bundles.find(host.name);
   if (installed == change.exchange.bundles.end()) {
+    const auto former = change.exchange.former.find(host.name);
+    if (former != change.exchange.former.end() &&
+        (!host.HasNode() ||
+         (!former->second.cluster.empty() && former->second.cluster != host.cluster))) {
+      return RefuseChange(
+          host.where,
+          host.name + " has data of its cluster, and can only be one of that cluster's nodes");
+    }
     return Status::Ok();
   }
   const HostBundle& bundle = installed->second;
-  if (const std::string role = BundleRoleOf(change.layout, host); bundle.role != role) {
-    return RefuseChange(host.where, fmt::format("{} is {}, and cannot become {}: use a new host",
-                                                host.name, bundle.role, role));
+  if (const std::string role = BundleRoleOf(change.layout, host);
+      bundle.role != role &&
+      !(WasStandby(change, host) && change.exchange.IsMovingTo(change.layout, host))) {
+    return RefuseChange(
+        host.where,
+        fmt::format("{} is {}, and cannot become {}: {}", host.name, bundle.role, role,
+                    WasStandby(change, host) ? "list it as the first member" : "use a new host"));
   }
   const PlannedHost* const before = change.applied.FindHost(host.name);
   if (before == nullptr || !before->HasNode()) {
@@ -154,6 +197,32 @@ Status CheckHost(const Change& change, const PlannedHost& host) {
   return Status::Ok();
 }
 
+Status CheckStandby(const Change& change, const LiveState& live, const PlannedHost& standby) {
+  const std::vector<PlannedHost> members = change.layout.MembersOf(standby.cluster);
+  if (members.empty()) {
+    return Status::Ok();
+  }
+  const bool is_promoted = live.promoted.contains(standby.name);
+  const PlannedHost& first = members.front();
+  if (first.name == standby.name) {
+    return is_promoted || live.serving.contains(first.name) ||
+                   !change.exchange.IsMovingTo(change.layout, first)
+               ? Status::Ok()
+               : RefuseChange(first.where, "the cluster cannot move to " + first.name +
+                                               " before that standby has caught up");
+  }
+  // The map would otherwise return to the lost site.
+  const PartitionCluster* const listed = live.map.FindCluster(standby.cluster);
+  if (is_promoted ||
+      (listed != nullptr && std::ranges::count(listed->nodes, standby.Url("https", kRestPort),
+                                               &PartitionNode::rest) != 0)) {
+    return RefuseChange(
+        first.where, fmt::format("{} has been promoted: list it as the first member of cluster {}",
+                                 standby.name, standby.cluster));
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 Status CheckChange(const Change& change) {
@@ -171,12 +240,7 @@ Status CheckChange(const Change& change) {
 Status CheckChange(const Change& change, const LiveState& live) {
   const auto& [layout, applied, exchange] = change;
   for (const PlannedHost& host : applied.hosts) {
-    const PartitionCluster* const listed = live.map.FindCluster(host.cluster);
-    if (host.IsStandby() && listed != nullptr &&
-        std::ranges::count(listed->nodes, host.Url("https", kRestPort), &PartitionNode::rest) !=
-            0) {
-      return RefusePromoted(host);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(host.IsStandby() ? CheckStandby(change, live, host) : Status::Ok());
   }
   for (const PartitionCluster& cluster : live.map.clusters) {
     if (layout.FindCluster(cluster.name) != nullptr) {
@@ -219,12 +283,6 @@ Status CheckChange(const Change& change, const LiveState& live) {
     }
   }
   return Status::Ok();
-}
-
-Status RefusePromoted(const PlannedHost& standby) {
-  return RefuseChange(
-      standby.where, standby.name + " has been promoted, so the file no longer describes cluster " +
-                         standby.cluster);
 }
 
 Status CheckMajorityWithout(const Layout& layout, const PlannedHost& host,

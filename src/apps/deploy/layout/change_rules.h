@@ -22,9 +22,6 @@ struct Change {
 [[nodiscard]] Status CheckChange(const Change& change);
 [[nodiscard]] Status CheckChange(const Change& change, const LiveState& live);
 
-// The map would otherwise return to the lost site.
-[[nodiscard]] Status RefusePromoted(const PlannedHost& standby);
-
 // kUnavailable: without the node of `host`, fewer than a majority of its cluster would serve.
 [[nodiscard]] Status CheckMajorityWithout(const Layout& layout, const PlannedHost& host,
                                           const std::set<std::string>& serving);

@@ -59,6 +59,36 @@ void ExchangeDirectory::SettleDefaults(Layout& applied, Layout& wanted) {
   }
 }
 
+void ExchangeDirectory::SettleMoves(Layout& wanted) {
+  for (PlannedCluster& cluster : wanted.clusters) {
+    const std::string first = wanted.MembersOf(cluster.name).front().name;
+    const auto is_own = [&](const HostBundle& bundle) {
+      return bundle.HasNode() &&
+             (bundle.cluster.empty() ? wanted.home() : bundle.cluster) == cluster.name;
+    };
+    const auto moves_of = [&](const BundlesByHost::value_type& host) {
+      return host.second.moves + (host.first == first && IsStandbyRole(host.second.role) ? 1 : 0);
+    };
+    std::int64_t moves = 0;
+    for (const auto& host : bundles) {
+      moves = std::max(moves, is_own(host.second) ? moves_of(host) : 0);
+    }
+    wanted.SetMoves(cluster, moves);
+    for (auto host = bundles.begin(); host != bundles.end();) {
+      const auto own = host++;
+      if (is_own(own->second) && moves_of(*own) < moves) {
+        former.insert(bundles.extract(own));
+      }
+    }
+  }
+}
+
+bool ExchangeDirectory::IsMovingTo(const Layout& wanted, const PlannedHost& host) const {
+  const auto bundle = bundles.find(host.name);
+  return host.HasNode() && bundle != bundles.end() && IsStandbyRole(bundle->second.role) &&
+         host.member == 0 && bundle->second.moves < wanted.FindCluster(host.cluster)->moves;
+}
+
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
   const auto certificate = ReadTextFile(directory + "/ca.pem");
   const auto key = ReadTextFile(directory + "/ca.key");

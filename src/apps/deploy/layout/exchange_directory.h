@@ -48,6 +48,7 @@ struct ExchangeDirectory {
   TextsByName shared;
   std::map<std::string, ServiceKey> service_keys;  // by name
   BundlesByHost bundles;
+  BundlesByHost former;  // of the nodes that a move leaves behind; see SettleMoves
 
   // Returns null if the key must be created, or be replaced to reach that generation.
   [[nodiscard]] const ServiceKey* FindServiceKey(const std::string& name,
@@ -59,6 +60,11 @@ struct ExchangeDirectory {
   // `wanted` changes the Coordinators' roles, their key becomes outdated, so that it is replaced before
   // any node restarts.
   void SettleDefaults(Layout& applied, Layout& wanted);
+  // A cluster moves if `wanted` makes its standby member 0. Tells `wanted` how often each cluster has
+  // moved, and takes the bundles of the earlier members out of `bundles`: such a host counts as new.
+  void SettleMoves(Layout& wanted);
+  // Whether the host is to be member 0, but still has the standby's settings.
+  [[nodiscard]] bool IsMovingTo(const Layout& wanted, const PlannedHost& host) const;
 };
 
 [[nodiscard]] Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory);

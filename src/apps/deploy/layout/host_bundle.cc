@@ -155,7 +155,8 @@ Status WriteBundle(const HostBundle& bundle, const std::string& directory) {
                           {"wireguard", std::to_string(bundle.secrets.wireguard)},
                           {"feed", std::to_string(bundle.secrets.feed)},
                           {"backup", std::to_string(bundle.secrets.backup)},
-                          {"feed-stage", std::to_string(bundle.feed_stage)}};
+                          {"feed-stage", std::to_string(bundle.feed_stage)},
+                          {"moves", std::to_string(bundle.moves)}};
   for (const char* name : kChecksummedFiles) {
     if (bundle.files.contains(name)) {
       manifest[name] = ChecksumOf(bundle.files.at(name));
@@ -199,7 +200,8 @@ Result<HostBundle> ReadBundle(const std::string& directory) {
                                 .wireguard = generation("wireguard"),
                                 .feed = generation("feed"),
                                 .backup = generation("backup")},
-                    .feed_stage = LeadingNumber<std::int64_t>(manifest["feed-stage"])};
+                    .feed_stage = LeadingNumber<std::int64_t>(manifest["feed-stage"]),
+                    .moves = LeadingNumber<std::int64_t>(manifest["moves"])};
   for (const std::string_view listed : names) {
     const std::string name(listed);
     if (name != kBundledMasterKey) {

@@ -63,6 +63,7 @@ struct HostBundle {
   Generations secrets{};
   // 1: feed.secret has the old key and then the new one; 2: the reverse; 0: it has one key.
   std::int64_t feed_stage = 0;
+  std::int64_t moves = 0;  // of the node's cluster, when the host got its role
 
   [[nodiscard]] bool HasNode() const { return files.contains(kBundledSettings); }
   [[nodiscard]] BundledAuth auth() const;
@@ -71,6 +72,10 @@ struct HostBundle {
   // The systemd units that the host runs, in the order of their start.
   [[nodiscard]] std::vector<std::string> Units() const;
 };
+
+[[nodiscard]] inline bool IsStandbyRole(std::string_view role) {
+  return role.starts_with("the standby");
+}
 
 // Creates the directory unless it exists. Only their owner may read its files. kIoError.
 [[nodiscard]] Status WriteBundle(const HostBundle& bundle, const std::string& directory);

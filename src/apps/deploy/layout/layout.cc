@@ -25,6 +25,13 @@ namespace {
 
 constexpr std::uint32_t kStandbyOffset = 14;
 
+std::string TunnelAddressOf(const PlannedHost& host, const TunnelNetwork& tunnel,
+                            std::int64_t moves) {
+  const std::uint32_t offset =
+      host.IsStandby() ? kStandbyOffset : static_cast<std::uint32_t>(host.member + 1);
+  return tunnel.AddressAt(moves % 2 == 0 ? offset : kStandbyOffset + 1 - offset);
+}
+
 std::optional<std::uint32_t> ParseIpv4(const std::string& text) {
   in_addr address{};
   return inet_pton(AF_INET, text.c_str(), &address) == 1 ? std::optional(ntohl(address.s_addr))
@@ -178,8 +185,7 @@ Status Layout::AddNode(std::string_view text, int member, const std::string& lin
   host->where = line;
   host->cluster = clusters.back().name;
   host->member = member;
-  host->tunnel_address =
-      tunnel.AddressAt(host->IsStandby() ? kStandbyOffset : static_cast<std::uint32_t>(member + 1));
+  host->tunnel_address = TunnelAddressOf(*host, tunnel, 0);
   for (const PlannedHost& other : hosts) {
     // Another site may use the same private addresses.
     if (other.name == host->name || (!host->IsStandby() && other.cluster == host->cluster &&
@@ -190,6 +196,15 @@ Status Layout::AddNode(std::string_view text, int member, const std::string& lin
   }
   hosts.push_back(std::move(*host));
   return Status::Ok();
+}
+
+void Layout::SetMoves(PlannedCluster& cluster, std::int64_t moves) {
+  cluster.moves = moves;
+  for (PlannedHost& host : hosts) {
+    if (host.cluster == cluster.name) {
+      host.tunnel_address = TunnelAddressOf(host, tunnel, moves);
+    }
+  }
 }
 
 Result<PlannedHost*> Layout::HostNamed(std::string_view text, const std::string& line) {

@@ -81,6 +81,7 @@ struct PlannedCluster {
   std::string offsite_store{};  // empty: none
   std::optional<PlannedBackup> backup{};
   toml::table settings{};  // sections of node.toml
+  std::int64_t moves = 0;  // how often a standby has become member 0; the bundles say that
 };
 
 struct PlannedFeed {
@@ -146,6 +147,9 @@ struct Layout {
   Status AddCluster(PlannedCluster cluster, std::size_t members);
   // Adds a node to the last cluster. A host is written NAME or NAME=SITE_ADDRESS.
   Status AddNode(std::string_view text, int member, const std::string& line);
+  // Each move mirrors the tunnel addresses, so the standby keeps its own when it becomes member 0,
+  // and the new members' differ from the old members'.
+  void SetMoves(PlannedCluster& cluster, std::int64_t moves);
   // Adds the host unless it is known. The pointer lasts until the next addition.
   [[nodiscard]] Result<PlannedHost*> HostNamed(std::string_view text, const std::string& line);
 };

@@ -17,8 +17,9 @@ struct LiveAsset {
 };
 
 struct LiveState {
-  std::set<std::string> serving;  // the hosts whose nodes have caught up with a leader
-  PartitionMap map;               // empty without a Coordinator
+  std::set<std::string> serving;   // the hosts whose nodes have caught up with a leader
+  std::set<std::string> promoted;  // the standbys that run as members
+  PartitionMap map;                // empty without a Coordinator
   // By name, on the home cluster.
   std::map<std::string, LiveAsset> assets;
   std::vector<std::string> former_assets;  // the names that renamed assets keep

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstddef>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -204,6 +205,12 @@ Status CheckSettingValues(const Layout& layout, const std::string& cluster,
 bool HasLimitsOfRules10(std::string_view text) {
   return text.contains("\nfree_commands_per_day =") &&
          text.contains("\nmax_position_per_cluster =");
+}
+
+std::size_t MembersIn(std::string_view text) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      SplitAt(text, '\n'),
+      [](std::string_view line) { return Trimmed(line) == "[[cluster.members]]"; }));
 }
 
 Result<toml::table> EditedSettings(const std::string& text, const std::string& expected) {

@@ -3,6 +3,7 @@
 
 #include <toml++/toml.h>
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,9 @@ namespace lockstep::setup {
 
 // Whether a node's settings name both of the customers' limits that Layout may leave out.
 [[nodiscard]] bool HasLimitsOfRules10(std::string_view text);
+
+// How many members a node's settings name.
+[[nodiscard]] std::size_t MembersIn(std::string_view text);
 
 // The settings in `text` that `expected` lacks or has otherwise, except those that a layout decides.
 // kInvalidArgument: `text` is not TOML.
