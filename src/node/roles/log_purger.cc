@@ -48,9 +48,10 @@ void LogPurger::PurgeIfDue() {
   if (parts_.sequencer.log_start() < 0) {
     return parts_.sequencer.FindLogStart();
   }
-  // A client that has fetched a copy asks for the log after it next.
-  constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
-  if (parts_.backup.WasUsedWithin(std::min(kHoldAfterCopyNs, parts_.config.absence_limit_ns))) {
+  // A client that has fetched a copy asks for the log after it next. The new members of a cluster of
+  // one ask only after its restart.
+  const std::int64_t hold_ns = (parts_.config.members.size() == 1 ? 900 : 60) * kNsPerSecond;
+  if (parts_.backup.WasUsedWithin(std::min(hold_ns, parts_.config.absence_limit_ns))) {
     return;
   }
   std::vector<LogNeed> needs = parts_.peers.LogNeeds();

@@ -57,6 +57,11 @@ MemberKeys::MemberKeys(const ExchangeConfig& config) {
   for (const ClusterMember& member : config.members) {
     names_.push_back(NameOf(member.id));
   }
+  // A cluster of one does not know its future members, which copy its data.
+  constexpr std::int32_t kGrownMembers = 5;
+  for (std::int32_t id = 0; config.members.size() == 1 && id < kGrownMembers; ++id) {
+    names_.push_back(NameOf(id));
+  }
   names_.emplace_back(kStandbyKeyName);
 }
 

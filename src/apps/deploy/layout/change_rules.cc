@@ -90,10 +90,12 @@ Status CheckBackupKeys(const Change& change) {
   return Status::Ok();
 }
 
-// Also true while a move is being finished, when the bundles no longer show it.
+// The bundles no longer show this at the end of a move. The applied layout lacks a standby that an
+// interrupted change has installed.
 bool WasStandby(const Change& change, const PlannedHost& host) {
   const PlannedHost* const before = change.applied.FindHost(host.name);
-  return before != nullptr && before->IsStandby() && before->cluster == host.cluster;
+  return change.exchange.IsMovingTo(change.layout, host) ||
+         (before != nullptr && before->IsStandby() && before->cluster == host.cluster);
 }
 
 Status CheckMove(const Change& change, const PlannedCluster& cluster,
@@ -168,8 +170,7 @@ Status CheckHost(const Change& change, const PlannedHost& host) {
   }
   const HostBundle& bundle = installed->second;
   if (const std::string role = BundleRoleOf(change.layout, host);
-      bundle.role != role &&
-      !(WasStandby(change, host) && change.exchange.IsMovingTo(change.layout, host))) {
+      bundle.role != role && !change.exchange.IsMovingTo(change.layout, host)) {
     return RefuseChange(
         host.where,
         fmt::format("{} is {}, and cannot become {}: {}", host.name, bundle.role, role,

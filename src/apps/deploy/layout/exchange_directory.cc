@@ -15,6 +15,14 @@
 #include "base/strings.h"
 
 namespace lockstep::setup {
+namespace {
+
+// A bundle of format 1 names no cluster.
+const std::string& ClusterOf(const HostBundle& bundle, const Layout& layout) {
+  return bundle.cluster.empty() && bundle.HasNode() ? layout.home() : bundle.cluster;
+}
+
+}  // namespace
 
 const ServiceKey* ExchangeDirectory::FindServiceKey(const std::string& name,
                                                     std::int64_t generation) const {
@@ -63,8 +71,7 @@ void ExchangeDirectory::SettleMoves(Layout& wanted) {
   for (PlannedCluster& cluster : wanted.clusters) {
     const std::string first = wanted.MembersOf(cluster.name).front().name;
     const auto is_own = [&](const HostBundle& bundle) {
-      return bundle.HasNode() &&
-             (bundle.cluster.empty() ? wanted.home() : bundle.cluster) == cluster.name;
+      return ClusterOf(bundle, wanted) == cluster.name;
     };
     const auto moves_of = [&](const BundlesByHost::value_type& host) {
       return host.second.moves + (host.first == first && IsStandbyRole(host.second.role) ? 1 : 0);
@@ -85,8 +92,8 @@ void ExchangeDirectory::SettleMoves(Layout& wanted) {
 
 bool ExchangeDirectory::IsMovingTo(const Layout& wanted, const PlannedHost& host) const {
   const auto bundle = bundles.find(host.name);
-  return host.HasNode() && bundle != bundles.end() && IsStandbyRole(bundle->second.role) &&
-         host.member == 0 && bundle->second.moves < wanted.FindCluster(host.cluster)->moves;
+  return host.HasNode() && host.member == 0 && bundle != bundles.end() &&
+         IsStandbyRole(bundle->second.role) && ClusterOf(bundle->second, wanted) == host.cluster;
 }
 
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {

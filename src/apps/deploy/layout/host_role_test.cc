@@ -22,7 +22,7 @@ class HostRoleTest : public testing::Test {
     return IsLeftBehind(installed, wanted) ? "starts empty" : "keeps its data";
   }
 
-  testing_support::TemporaryDirectory directory_;
+  TemporaryDirectory directory_;
   const std::string data_ = directory_.path();
 };
 
