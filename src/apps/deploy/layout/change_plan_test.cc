@@ -310,7 +310,7 @@ TEST_F(MovePlanTest, AClusterMovesAwayAndBackWhereverThatIsInterrupted) {
   const std::string away = std::string(kSecondSite) + "\nstandby = '192.0.2.4'";
   const std::string settings = exchange_.bundles.at("192.0.2.5").files.at(kBundledSettings);
   std::int64_t moves = 0;
-  for (const std::size_t steps : {std::size_t{1'000}, std::size_t{3}, std::size_t{6}}) {
+  for (const std::size_t steps : {std::size_t{1'000}, std::size_t{4}, std::size_t{6}}) {
     for (const auto& [from, to] :
          {std::pair<std::string, std::string>(kMainSite, away), {away, kMainSite}}) {
       Edit(from, to);
