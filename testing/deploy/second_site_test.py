@@ -18,7 +18,7 @@ from production_site import commands, prepare_site
 
 PAGE = (ROOT / "docs/second-site.md").read_text()
 FIRST, GROWN, WITH_STANDBY, BACK = re.findall(r"```toml\n(.*?)```", PAGE, re.DOTALL)
-PROMOTE, RECONCILE, (PLAN, APPLY) = (block.splitlines() for block in re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL))
+PROMOTE, RECONCILE, (PLAN, APPLY) = (block.replace("\\\n", "").splitlines() for block in re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL))
 TARGET_PAUSE_S = 15
 LAYOUT = """edges = ["192.0.2.10"]
 internal_addresses = ["192.0.2.254"]
@@ -75,7 +75,7 @@ class SecondSite(ChangingSite):
                 self.interrupt_apply(step)
             done = self.operator.attempt(APPLY, seconds=1800)
             print(done.stdout, flush=True)
-            self.assertEqual(done.returncode, 0, "".join(f"{host.address}\n{host.journal()}" for host in self.hosts.values() if host.pid))
+            self.assertEqual(done.returncode, 0, self.fourth.journal())
             self.assertEqual(self.operator.run(PLAN), "The exchange is as layout.toml describes it.\n")
 
         self.write_layout(hosts)
@@ -93,6 +93,10 @@ class SecondSite(ChangingSite):
             self.operate(RECONCILE)
         print(f"the site is lost: longest wait {max(load.longest_s.values()):.2f} s", flush=True)
         self.assertEqual(load.failures, [])
+        # A lost order leaves its counterpart open, and later loads expect an empty book.
+        for trader in (self.buyer, self.seller):
+            if trader.call("GET", "/api/v3/openOrders", symbol="BTCUSDT"):
+                trader.call("DELETE", "/api/v3/openOrders", symbol="BTCUSDT")
         self.write_layout(FIRST)
         self.assertIn("192.0.2.4 has been promoted", self.operator.run(APPLY, code=2))
 

@@ -27,6 +27,8 @@
 #include "net/http_request.h"
 #include "net/tls/trust.h"
 #include "node/cluster/cluster_survey.h"
+#include "node/config/exchange_config.h"
+#include "node/config/member_secret.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
 #include "sequencer/members/join_gate.h"
@@ -37,8 +39,9 @@ namespace {
 
 Status NotYet(std::string why) { return {StatusCode::kUnavailable, std::move(why)}; }
 
-std::optional<NodeStatus> StatusOfHost(const PlannedHost& host) {
+std::optional<NodeStatus> StatusOfHost(const PlannedHost& host, const std::string& token = {}) {
   MemberAddresses addresses;
+  addresses.token = token;
   addresses.rest = host.Url("https", kRestPort);
   return QueryNode(addresses).status;
 }
@@ -152,16 +155,21 @@ std::set<std::string> LiveExchange::Serving(const std::vector<PlannedHost>& node
   return serving;
 }
 
-Status LiveExchange::CheckCopies(const std::vector<PlannedHost>& nodes) {
-  const auto first = StatusOfHost(nodes.front());
-  if (!first || first->is_public_part) {
+Status LiveExchange::CheckCopies(const std::vector<PlannedHost>& nodes,
+                                 const std::string& secret_file) {
+  // A node that waits to join accepts no operator's key yet.
+  ExchangeConfig as_member;
+  as_member.auth.secret = secret_file;
+  const std::string token = StatusToken(as_member);
+  const auto first = StatusOfHost(nodes.front(), token);
+  if (!first) {
     return NotYet(nodes.front().name + " does not show its status");
   }
   if (!RunsAlone(*first)) {
     return Status::Ok();  // an interrupted change has restarted it already
   }
   for (const PlannedHost& host : nodes | std::views::drop(1)) {
-    const auto status = host.IsStandby() ? std::nullopt : StatusOfHost(host);
+    const auto status = host.IsStandby() ? std::nullopt : StatusOfHost(host, token);
     const bool has_copy = status && status->log && status->log_base == first->log_base &&
                           status->log->end.position > std::max(first->log_base, first->log_start);
     if (host.IsStandby() ? !Serving(nodes).contains(host.name) : !has_copy) {

@@ -32,7 +32,8 @@ class LiveExchange {
   // The names of those among one cluster's hosts whose nodes have caught up with its leader.
   [[nodiscard]] static std::set<std::string> Serving(const std::vector<PlannedHost>& nodes);
   // Requires that the other nodes have the data of the first, as long as that one runs alone.
-  [[nodiscard]] static Status CheckCopies(const std::vector<PlannedHost>& nodes);
+  [[nodiscard]] static Status CheckCopies(const std::vector<PlannedHost>& nodes,
+                                          const std::string& secret_file);
   // Waits until each cluster of `applied` has a leader. Also asks the hosts that `layout` adds.
   [[nodiscard]] Result<LiveState> Survey(const Layout& applied, const Layout& layout) const;
   // Runs the command until it has taken effect on all clusters, or is refused. Something that exists

@@ -206,8 +206,10 @@ class Rollout {
       LOCKSTEP_RETURN_IF_ERROR(AwaitMajorityWithout(step.host));
     }
     if (step.ends_move) {
-      LOCKSTEP_RETURN_IF_ERROR(live_.Await(
-          [&] { return LiveExchange::CheckCopies(layout().NodesOf(step.bundle.cluster)); }));
+      LOCKSTEP_RETURN_IF_ERROR(live_.Await([&] {
+        return LiveExchange::CheckCopies(layout().NodesOf(step.bundle.cluster),
+                                         PathOf(step.host + "/" + kBundledFeedSecret));
+      }));
     }
     if (step.kind == ChangeStep::Kind::kStopNode || step.kind == ChangeStep::Kind::kRetire) {
       Stop(step);
