@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -33,6 +34,8 @@ namespace {
 constexpr std::int64_t kKeysLockWaitNs = 5 * kNsPerSecond;
 // How long a starting node waits for the keys. A node with a cached copy could skip the wait.
 constexpr std::int64_t kFirstContactMs = 5'000;
+// The market stands while a promoted standby starts, and the service's records may be in its own log.
+constexpr std::int64_t kPromotedContactMs = 500;
 constexpr std::chrono::milliseconds kPollInterval{5};
 
 // Nodes on one machine may share the directory: the first one creates the keys, and the others read
@@ -182,7 +185,10 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   options.request_reservation = [this](AccountId account) { reservations_->Request(account); };
   feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(key), MakeSource(config),
                                     feed_clock_);
-  feed_->AwaitContact(kFirstContactMs);
+  const bool is_promoted =
+      access(data_part::kPromotion.In(config.data_directory).c_str(), F_OK) == 0;
+  feed_->AwaitContact(is_promoted && feed_->GetSummary().version != 0 ? kPromotedContactMs
+                                                                      : kFirstContactMs);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto own_secret, MasterKey::Random());
   hold_.emplace(feed_->keys(), feed_secret_ ? *feed_secret_ : own_secret);
   layers_ = std::make_unique<LayeredKeyStore>(feed_->keys(), *local_, &*hold_);
