@@ -192,14 +192,15 @@ Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
       continue;
     }
     const std::vector<PlannedHost> nodes = NodesInEither(applied, layout, cluster.name);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, FindClusterLeader(nodes));
+    live.serving.merge(Serving(nodes));
+    // Only now, because the leader may be a promoted standby that has just started.
     for (const PlannedHost& host : applied.NodesOf(cluster.name)) {
       const auto status = host.IsStandby() ? StatusOfHost(host) : std::nullopt;
       if (status && status->member >= 0 && status->role != ClusterRole::kStandby) {
         live.promoted.insert(host.name);
       }
     }
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, FindClusterLeader(nodes));
-    live.serving.merge(Serving(nodes));
     if (cluster.name == applied.home()) {
       LOCKSTEP_RETURN_IF_ERROR(ReadHome(leader, live));
     }
