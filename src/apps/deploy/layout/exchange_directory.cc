@@ -15,6 +15,14 @@
 #include "base/strings.h"
 
 namespace lockstep::setup {
+namespace {
+
+// A bundle of format 1 names no cluster.
+const std::string& ClusterOf(const HostBundle& bundle, const Layout& layout) {
+  return bundle.cluster.empty() && bundle.HasNode() ? layout.home() : bundle.cluster;
+}
+
+}  // namespace
 
 const ServiceKey* ExchangeDirectory::FindServiceKey(const std::string& name,
                                                     std::int64_t generation) const {
@@ -57,6 +65,35 @@ void ExchangeDirectory::SettleDefaults(Layout& applied, Layout& wanted) {
       key != service_keys.end() && key->second.relays != wanted.SeparatesDuties()) {
     key->second.generation = 0;
   }
+}
+
+void ExchangeDirectory::SettleMoves(Layout& wanted) {
+  for (PlannedCluster& cluster : wanted.clusters) {
+    const std::string first = wanted.MembersOf(cluster.name).front().name;
+    const auto is_own = [&](const HostBundle& bundle) {
+      return ClusterOf(bundle, wanted) == cluster.name;
+    };
+    const auto moves_of = [&](const BundlesByHost::value_type& host) {
+      return host.second.moves + (host.first == first && IsStandbyRole(host.second.role) ? 1 : 0);
+    };
+    std::int64_t moves = 0;
+    for (const auto& host : bundles) {
+      moves = std::max(moves, is_own(host.second) ? moves_of(host) : 0);
+    }
+    wanted.SetMoves(cluster, moves);
+    for (auto host = bundles.begin(); host != bundles.end();) {
+      const auto own = host++;
+      if (is_own(own->second) && moves_of(*own) < moves) {
+        former.insert(bundles.extract(own));
+      }
+    }
+  }
+}
+
+bool ExchangeDirectory::IsMovingTo(const Layout& wanted, const PlannedHost& host) const {
+  const auto bundle = bundles.find(host.name);
+  return host.HasNode() && host.member == 0 && bundle != bundles.end() &&
+         IsStandbyRole(bundle->second.role) && ClusterOf(bundle->second, wanted) == host.cluster;
 }
 
 Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
