@@ -144,5 +144,7 @@ inline constexpr std::uint32_t kRulesOfLegReserves = 10;
 inline constexpr std::uint32_t kRulesOfTransferQueues = 10;
 // A guarded start holds the unused deposit addresses back for a witness, instead of retiring them.
 inline constexpr std::uint32_t kRulesOfHeldAddresses = 10;
+// recording.log drops the terms of a purged log, which an older release would take for damage.
+inline constexpr std::uint32_t kRulesOfDroppedTerms = 10;
 
 }  // namespace lockstep

@@ -8,11 +8,11 @@
 
 #include "base/logging.h"
 #include "base/time_units.h"
+#include "protocol/rules.h"
 #include "sequencer/kept_snapshots.h"
 #include "sequencer/members/purge_rule.h"
 
 namespace lockstep {
-constexpr std::uint32_t kRulesOfDroppedTerms = 10;
 
 Status LogPurger::Request(std::int64_t position) {
   const std::int64_t needed = parts_.sequencer.older_snapshot_position();
@@ -63,7 +63,8 @@ void LogPurger::ForgetOldSnapshots(std::uint32_t rules) {
 
 void LogPurger::PurgeIfDue() {
   if (parts_.sequencer.log_start() < 0) {
-    return parts_.sequencer.FindLogStart();
+    // This removes nothing, and fails while nothing is recorded.
+    return static_cast<void>(parts_.sequencer.PurgeLog(0));
   }
   // A client that has fetched a copy asks for the log after it next. The new members of a cluster of
   // one ask only after its restart.

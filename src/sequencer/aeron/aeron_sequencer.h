@@ -112,10 +112,8 @@ class AeronSequencer final : public Sequencer {
   // Removes the records of snapshots before older_snapshot_position(), and with `drops_terms` those
   // of terms whose log is purged. kUnavailable: the log is being copied; try again later.
   [[nodiscard]] Status ForgetOldSnapshots(bool drops_terms);
-  // The start of this node's recorded log; -1: unknown. FindLogStart updates it, except while the
-  // log is being copied.
+  // The start of this node's recorded log; -1: unknown. PurgeLog updates it, even with position 0.
   [[nodiscard]] std::int64_t log_start() const { return log_start_.load(); }
-  void FindLogStart();
   // Bounds of the history that is copied with the log: it contains everything up to
   // `complete_up_to`, and nothing after `upper_bound`.
   struct HistoryBounds {

@@ -17,7 +17,7 @@
 namespace lockstep {
 
 Status AeronSequencer::PurgeLog(std::int64_t position) {
-  if (position <= 0 || position > older_snapshot_position()) {
+  if (position < 0 || position > older_snapshot_position()) {
     return {StatusCode::kInvalidArgument,
             "the log is needed from position " + std::to_string(older_snapshot_position()) + " on"};
   }
@@ -36,17 +36,6 @@ Status AeronSequencer::ForgetOldSnapshots(bool drops_terms) {
     return {StatusCode::kUnavailable, "the log is being copied"};
   }
   return AeronNode::Forget(older_snapshot_position(), drops_terms);
-}
-
-void AeronSequencer::FindLogStart() {
-  const std::unique_lock lock(log_files_mutex_, std::try_to_lock);
-  if (!lock.owns_lock()) {
-    return;
-  }
-  // Purging up to 0 removes nothing. An error means that nothing is recorded yet.
-  if (const auto start = AeronNode::Purge(0)) {
-    log_start_.store(*start);
-  }
 }
 
 Result<std::int64_t> AeronSequencer::CopyTo(const std::string& directory,

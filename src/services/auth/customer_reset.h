@@ -43,8 +43,8 @@ struct ResetOutcome {
   std::int64_t held_until_ms = 0;
 };
 
-// kNotFound; kNotAllowed; kConflict: there is no authenticator, or the request has already got a
-// code, which whoever has copied the request must not see. Any other repeat changes nothing.
+// kNotFound; kNotAllowed; kConflict: there is no authenticator, or the request has had its code.
+// A replay must not reveal that code. The repeat of an authenticator's reset changes nothing.
 [[nodiscard]] AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
                                                      const CustomerReset& reset);
 
