@@ -68,6 +68,7 @@ struct GatewayLimits {
   bool adjustments_need_admin_api = false;
   // Likewise refuses every admin command that can move value.
   bool separates_duties = false;
+  bool allows_max_position_per_cluster = true;  // see CustomerLimits
 };
 
 static_assert(limits::kMaxCommandBytes + kFrameHeaderBytes <= limits::kMaxWireMessageBytes);

@@ -56,6 +56,8 @@ Result<PortOptions> CheckPorts(const NodeRole& role) {
   ports.sbe.limits = config.binary_limits;
   ports.sbe.limits.adjustments_need_admin_api = !config.second_operator.thresholds.empty();
   ports.sbe.limits.separates_duties = config.second_operator.separates_duties;
+  ports.sbe.limits.allows_max_position_per_cluster =
+      config.customers.allows_max_position_per_cluster;
   ports.web.address = http_address.host;
   ports.web.port = http_address.port;
   ports.web.tls = config.tls;

@@ -120,6 +120,9 @@ def test_a_max_position_is_refused_where_other_clusters_could_evade_it(tmp_path:
         for answer in (signed(operator, "PUT", "/admin/v1/symbol/filters", symbol="BTCUSDT", maxPosition=5),
                        signed(operator, "POST", "/admin/v1/symbol", **new_symbol, maxPosition=5)):
             assert (not answer.ok, "max_position_per_cluster" in answer.text) == (is_refused, is_refused), answer.text
+        with BinaryClient(exchange.binary_address, exchange.keys["admin"]) as client:
+            for command in ("CreateSymbol", "SetSymbolRules"):
+                assert (b"max_position_per_cluster" in client.ask(COMMANDS[command].encode(maxPosition=5))[-1]) == is_refused
 
 
 @pytest.mark.parametrize("settings", ["[limits]\norders_per_10_seconds = 100000\norders_per_day = 200000000\n",

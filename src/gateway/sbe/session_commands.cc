@@ -26,6 +26,7 @@
 #include "protocol/query_kind.h"
 #include "protocol/rules.h"
 #include "protocol/sessions.h"
+#include "protocol/symbol_limits.h"
 #include "protocol/text/order_limit_text.h"
 #include "protocol/timeline/continuity_guards.h"
 
@@ -61,6 +62,13 @@ bool IsHarmless(std::span<const std::byte> command) {
   }
 }
 
+bool SetsMaxPosition(std::span<const std::byte> command) {
+  const std::uint16_t template_id = ReadMessageHeader(command).template_id;
+  return (template_id == sbe::CreateSymbol::sbeTemplateId() ||
+          template_id == sbe::SetSymbolRules::sbeTemplateId()) &&
+         LimitsOf(command).max_position != 0;
+}
+
 // Returns an empty text if a key with these permissions may send the command. Completes a transfer.
 std::string_view WhyDenied(std::span<std::byte> command, AccountId account,
                            std::uint32_t permissions, const SessionServices& services) {
@@ -74,6 +82,10 @@ std::string_view WhyDenied(std::span<std::byte> command, AccountId account,
     // The narrower roles work only in the admin API, which completes their actions.
     if (!OperatorMaySend(command, permissions & kPermissionAdmin)) {
       return "this key lacks the ADMIN permission";
+    }
+    if (services.partition != nullptr && !services.limits.allows_max_position_per_cluster &&
+        SetsMaxPosition(command)) {
+      return "maxPosition counts only this cluster: see max_position_per_cluster";
     }
     if ((permissions & kPermissionRelay) != 0) {
       return {};
