@@ -35,7 +35,6 @@ def test_nothing_grows_with_age(venue):
     for number in range(1, QUARTERS + 1):
         venue.pass_quarter(number)
         samples.append(venue.sizes_now())
-        import pickle; pickle.dump(samples, open("/tmp/samples.pk", "wb"))
     old = start_seconds(venue)
     venue.cluster_command("verify")
     print(f"after {QUARTERS // 4} years, in term {venue.status(0)['term']}:")

@@ -140,6 +140,7 @@ rocksdb::Options StoreOptions() {
   // (RocksDB's issues 11643 and 12998). HistoryStore::Reopen recovers instead.
   options.max_bgerror_resume_count = 0;
   options.info_log = std::make_shared<NoLog>();
+  options.max_manifest_file_size = std::uint64_t{64} << 20U;  // a start reads all of it
   return options;
 }
 

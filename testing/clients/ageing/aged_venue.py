@@ -21,13 +21,15 @@ class AgedVenue(Venue):
     """`machine` is the SleepingMachine that all processes run on."""
 
     sections = f"[snapshot]\ninterval_seconds = 1\n[history]\nkeep_seconds = {QUARTER_S}\n[events]\nkeep_mib = 1\n[customers]\noverhead_per_second = 0\n"
-    consensus = "heartbeat_timeout_ms = 300\nlog_term_mib = 1\nsegment_mib = 1\nfile_sync = 1\n"
+    # A node purges nothing for `absence_limit_seconds` after a base backup, at most a minute. That time does not skip.
+    consensus = "heartbeat_timeout_ms = 300\nlog_term_mib = 1\nsegment_mib = 1\nfile_sync = 1\nabsence_limit_seconds = 10\n"
 
     def __init__(self, directory, machine):
         self.machine = machine
         super().__init__(directory, {CLUSTER: 3, "B": 1})
         self.processes["backup"] = Process(directory / "backup.log", LOCKSTEP, "cluster", "--node", self.address((CLUSTER, 0)), "--keys", self.keys_file,
-                                           "store", "backup", directory / "store", "--work", directory / "backup-work", "--log-every", "1s", "--keep", "180d")
+                                           "store", "backup", directory / "store", "--work", directory / "backup-work", "--log-every", "1s",
+                                           "--base-every", "365d", "--keep", "365d")
         self.customer = {"name": f"user{next(self.numbers) + 1}", "password": PASSWORD}
         self.key = self.new_customer()[0]
         for asset in ("USDT", "SOL", "XRP"):

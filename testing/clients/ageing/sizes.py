@@ -6,12 +6,25 @@ import pathlib
 import re
 import sqlite3
 
-# What the operator keeps, and the pages that say how to remove it.
-KEPT = {
-    r"/audit(\.log|/)": "admin.md#the-audit-log",
+# What may grow, and by how much in each step of the clock.
+GROWS = {
+    # The operator's history: audit logs, and the candles, which outlast keep_seconds.
+    (r"/audit(\.log|/)", "bytes"): 8192,
+    (r"/history/N\.sst|store/bases/", "bytes"): 8192,
+    (r"/history/N\.sst", "files"): 1,
+    # The revocations of an API key and of a signing key, which no restore may undo. The store also has its newest 21,000 audit lines.
+    (r"/keys\.copy", "bytes"): 1024,
+    (r"auth\.db records", "rows"): 8,
+    (r"auth\.db$", "bytes"): 8192,
+    # These have limits that ten years at this pace do not reach: a million commits, 4 MiB, and 64 MiB.
+    (r"\.db commits", "rows"): 8,
+    (r"\.db-wal", "bytes"): 128 << 10,
+    (r"/history/MANIFEST", "bytes"): 1024,
 }
 # How far a size may drift, by its unit.
-SLACK = {"bytes": 4096, "files": 0, "rows": 0, "slots": 0, "threads": 0, "descriptors": 2, "mappings": 16, "KiB": 4096}
+SLACK = {"bytes": 4096, "files": 0, "rows": 0, "slots": 0, "threads": 0, "descriptors": 2, "mappings": 16, "KiB": 1024}
+# A node's memory counts once it is touched, and its JVM takes hours to touch all of its heap.
+NODE_SLACK_KIB = 24 << 10
 
 
 def file_sizes(directory):
@@ -54,6 +67,8 @@ def grown(samples):
     lines = []
     for name, unit in sorted({key for sample in samples for key in sample}):
         values = [sample.get((name, unit), 0) for sample in samples]
-        if min(values[-fourth:]) > max(values[fourth:2 * fourth]) + SLACK[unit] and not any(re.search(kept, name) for kept in KEPT):
+        slack = NODE_SLACK_KIB if unit == "KiB" and name.startswith("process (") else SLACK[unit]
+        slack += fourth * sum(amount for (pattern, of), amount in GROWS.items() if of == unit and re.search(pattern, name))
+        if min(values[-fourth:]) > max(values[fourth:2 * fourth]) + slack:
             lines.append(f"{name}: {' '.join(map(str, values[fourth - 1::fourth]))} {unit}")
     return lines
