@@ -5,6 +5,7 @@ import json
 import re
 import socket
 import ssl
+import struct
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -122,7 +123,8 @@ def test_a_max_position_is_refused_where_other_clusters_could_evade_it(tmp_path:
             assert (not answer.ok, "max_position_per_cluster" in answer.text) == (is_refused, is_refused), answer.text
         with BinaryClient(exchange.binary_address, exchange.keys["admin"]) as client:
             for command in ("CreateSymbol", "SetSymbolRules"):
-                assert (b"max_position_per_cluster" in client.ask(COMMANDS[command].encode(maxPosition=5))[-1]) == is_refused
+                message = COMMANDS[command].encode()[4:] + struct.pack("<Bq16x", 24, 5)  # with `limits`
+                assert (b"max_position_per_cluster" in client.ask(struct.pack(">I", 4 + len(message)) + message)[-1]) == is_refused
 
 
 @pytest.mark.parametrize("settings", ["[limits]\norders_per_10_seconds = 100000\norders_per_day = 200000000\n",

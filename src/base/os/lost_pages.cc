@@ -11,6 +11,7 @@
 #include <cstring>
 #include <memory>
 #include <span>
+#include <string>
 
 #include "base/logging.h"
 #include "base/os/posix_file.h"
@@ -49,8 +50,10 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
   if (reads_the_same(direct) || !reads_the_same(file)) {
     return Status::Ok();
   }
-  LogWarning("storage", "{}: the disk lacks data after offset {}, which is written again", path,
-             offset);
+  // The SDK links this folder without fmt.
+  WriteLog(LogLevel::kWarning, "storage",
+           path + ": the disk lacks data after offset " + std::to_string(offset) +
+               ", which is written again");
   LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, OpenFile(path, O_WRONLY));
   // The file system must forget where it has placed the pages, because it may not have kept that.
   posix_fadvise(file, offset, kCachePieceBytes, POSIX_FADV_DONTNEED);

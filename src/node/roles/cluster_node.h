@@ -158,6 +158,7 @@ class ClusterNode final : public ClusterControl {
   Verdict last_verdict_ = Verdict::kAgrees;
   LogFeed log_feed_;
   LogPurger purger_{{.config = parts_.config,
+                     .clock = parts_.clock,
                      .sequencer = parts_.sequencer,
                      .peers = peers_,
                      .backup = backup_,

@@ -69,15 +69,20 @@ void LogPurger::PurgeIfDue() {
   // A client that has fetched a copy asks for the log after it next. The new members of a cluster of
   // one ask only after its restart.
   const std::int64_t hold_ns = (parts_.config.members.size() == 1 ? 900 : 60) * kNsPerSecond;
-  if (parts_.backup.WasUsedWithin(std::min(hold_ns, parts_.config.absence_limit_ns))) {
+  const std::int64_t limit_ns = parts_.config.absence_limit_ns;
+  const std::int64_t now_ns = parts_.clock.MonotonicNs();
+  // Frequent base backups would otherwise hold the log for ever.
+  if (parts_.backup.WasUsedWithin(std::min(hold_ns, limit_ns)) &&
+      now_ns - unheld_ns_ < 2 * limit_ns) {
     return;
   }
+  unheld_ns_ = now_ns;
   std::vector<LogNeed> needs = parts_.peers.LogNeeds();
   needs.push_back({.older_snapshot = parts_.sequencer.older_snapshot_position()});
-  const std::int64_t position = std::min({PurgeablePosition(needs, parts_.config.absence_limit_ns),
-                                          parts_.feed.NeededFrom(), kept_from_});
+  const std::int64_t position =
+      std::min({PurgeablePosition(needs, limit_ns), parts_.feed.NeededFrom(), kept_from_});
   // Only whole segments can be removed.
-  if (parts_.config.absence_limit_ns != 0 && position > purged_for_ &&
+  if (limit_ns != 0 && position > purged_for_ &&
       position - parts_.sequencer.log_start() >=
           static_cast<std::int64_t>(parts_.config.aeron.segment_bytes)) {
     purged_for_ = Purge(position) ? position : purged_for_;

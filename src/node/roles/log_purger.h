@@ -6,6 +6,7 @@
 #include <atomic>
 #include <cstdint>
 
+#include "base/clock.h"
 #include "base/status.h"
 #include "node/cluster/log_feed.h"
 #include "node/config/exchange_config.h"
@@ -20,6 +21,7 @@ class LogPurger {
   // All parts must outlive the purger.
   struct Parts {
     const ExchangeConfig& config;
+    const Clock& clock;
     AeronSequencer& sequencer;
     const PeerWatcher& peers;
     const NodeBackup& backup;
@@ -45,6 +47,7 @@ class LogPurger {
   std::int64_t kept_for_snapshot_ = -1;
   std::int64_t purged_for_ = 0;  // log position of the last purge
   std::int64_t forgotten_before_ = 0;
+  std::int64_t unheld_ns_ = parts_.clock.MonotonicNs();  // when no copy last held the log
 };
 
 }  // namespace lockstep
