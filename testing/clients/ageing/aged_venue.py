@@ -81,6 +81,13 @@ class AgedVenue(Venue):
         self.processes[old].pause()
         wait_until(lambda: any(fetch(f"http://{self.address(node)}/leaderz") for node in self.ports if node != old and node[0] == CLUSTER), self.tail)
         self.processes[old].resume()
+
+        def serves_again():
+            if self.processes[old].running.poll() is not None:  # as it does after a pause of 10 s
+                self.processes[old].start()
+            return fetch(f"http://{self.address(old)}/healthz")
+
+        wait_until(serves_again, self.tail)
         self.await_members(CLUSTER)
 
     def restart(self, node, is_killed=False):
