@@ -6,6 +6,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -137,6 +138,9 @@ final class Contexts {
         .logChannel("aeron:udp?term-length=" + settings.text("log.term.bytes") + "|fc=max")
         .archiveContext(localArchive(settings))
         .clusterClock(new SteadyClock())
+        // The exchange has no timers. The default, a wheel, takes seconds to pass a gap of months
+        // between the log's time and a new leader's clock, and the driver cannot run meanwhile.
+        .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
         .epochClock(SteadyClock::millis)
         .leaderHeartbeatTimeoutNs(settings.number("heartbeat.timeout.ns"))
         .leaderHeartbeatIntervalNs(settings.number("heartbeat.interval.ns"))
