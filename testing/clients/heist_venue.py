@@ -124,9 +124,18 @@ class HeistVenue(Venue):
         return worth
 
     def money(self):
-        """Returns the money in the exchange that nobody has paid in, plus a constant."""
-        rooms = (row for cluster in "AB" for row in self.operate("GET", "import", cluster)["deposits"] if row["asset"] in PRICES)
-        return -sum(Decimal(row["amount"]) * PRICES[row["asset"]] for row in rooms) - self.arrived
+        """Returns the money in the exchange that nobody has paid in, plus a constant. Both clusters may count an open transfer, so it is left out."""
+        def open_transfers():
+            return [self.operate("GET", "transfers", cluster) for cluster in "AB"]
+
+        while True:
+            lists = open_transfers()
+            rooms = [row for cluster in "AB" for row in self.operate("GET", "import", cluster)["deposits"] if row["asset"] in PRICES]
+            if lists == open_transfers():
+                break
+        on_their_way = sum(Decimal(row["units"]).scaleb(-row["scale"]) * PRICES.get(row["asset"], 0)
+                           for one in lists for row in one["transfers"] if not row["wasRefused"])
+        return -sum(Decimal(row["amount"]) * PRICES[row["asset"]] for row in rooms) - on_their_way - self.arrived
 
     def lay_traps(self):
         """The friend's bid is the only one in the contract's book, and 1 % below the mark."""

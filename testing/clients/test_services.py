@@ -149,7 +149,8 @@ def test_no_passing_signal_ends_a_service_or_its_snapshot(site):
                 break
             time.sleep(0.001)
     assert snapshot.returncode == 0 and "exited early" not in site.log("node")
-    assert all(site.get(name, "/metrics").ok for name in site.ports) and site.get("node", "/leaderz").ok
+    assert all(site.get(name, "/metrics").ok for name in site.ports)
+    wait_until(lambda: site.get("node", "/leaderz").ok)  # the signals may have starved it of its lease
     for name, process in reversed(site.processes.items()):
         assert process.poll() is None, f"{name}: {site.log(name)}"
         process.terminate()
