@@ -142,9 +142,11 @@ inline constexpr std::uint32_t kRulesOfApprovedActions = 10;
 inline constexpr std::uint32_t kRulesOfLegReserves = 10;
 // A customer has a share of the transfers that wait for one cluster.
 inline constexpr std::uint32_t kRulesOfTransferQueues = 10;
-// A guarded start holds the unused deposit addresses back for a witness, instead of retiring them.
+// A guarded start holds the unused deposit addresses back for a connector, instead of retiring them.
 inline constexpr std::uint32_t kRulesOfHeldAddresses = 10;
 // recording.log drops the terms of a purged log, which an older release would take for damage.
 inline constexpr std::uint32_t kRulesOfDroppedTerms = 10;
+// The time of a cluster's entry carries a check byte.
+inline constexpr std::uint32_t kRulesOfCheckedTimes = 10;
 
 }  // namespace lockstep

@@ -5,13 +5,17 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <initializer_list>
+#include <ios>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "sequencer/aeron/recording/recording_reader.h"
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
 #include "testing/support/directories.h"
@@ -76,6 +80,29 @@ TEST_F(DamageTest, RecoversFromDamagedAeronFiles) {
 TEST_F(DamageTest, RecoversFromADamagedAeronSnapshot) {
   ExpectRecoveryFrom({{"archive/1-0.rec", Damage::kFlippedBit, 0.1875}});
   AwaitLine("1-0.rec is damaged, so its snapshot is skipped");
+}
+
+// The entry's checksum cannot cover its time. The digests would agree again once the order has ended,
+// but this node would report other times than the rest.
+TEST_F(DamageTest, RecoversFromAFlippedBitInTheTimeOfAnEntry) {
+  StartTraders(25);
+  AwaitTrading();
+  const std::int64_t applied = StateOf(kNode).value_or(NodeState()).position;
+  const auto log = KillAndFind("archive/0-0.rec").value_or("");
+  auto reader = RecordingReader::Open(log.parent_path(), 0, 0, applied).value();
+  std::int64_t time_ns = 0;
+  while (const auto entry = reader.Next().value()) {
+    time_ns = entry->timestamp_ns;
+  }
+  std::fstream file(log, std::ios::in | std::ios::out | std::ios::binary);
+  std::string bytes(static_cast<std::size_t>(applied), '\0');
+  file.read(bytes.data(), applied);
+  const std::size_t at = bytes.rfind(reinterpret_cast<const char*>(&time_ns), bytes.size(), 8);
+  ASSERT_NE(at, std::string::npos);
+  file.seekp(static_cast<std::streamoff>(at) + 1).put(static_cast<char>(bytes[at + 1] ^ 2)).flush();
+  ASSERT_NO_FATAL_FAILURE(Rejoin());
+  AwaitLine("has a wrong check byte");
+  StopAndCompare();
 }
 
 // The bit is in a write from before the snapshot, which no replay would repeat.

@@ -94,7 +94,8 @@ Result<LogChunk> LogFeed::ReadChunk(LogChunkHeader header) {
       }
       continue;
     }
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto entry, unpacker_->Unpack(next->logged));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto entry,
+                              unpacker_->Unpack(next->logged, next->timestamp_ns));
     writer.Add({.position = header.to, .time_ns = next->timestamp_ns, .bytes = entry});
   }
   AddNewestDigest({{.position = applied.position, .digest = applied.digest}}, header);

@@ -159,7 +159,7 @@ Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment
       }
       continue;
     }
-    const auto entry = unpacker->Unpack(next->logged);
+    const auto entry = unpacker->Unpack(next->logged, next->timestamp_ns);
     if (!entry) {
       return Error(entry.error().code(), fmt::format("{}: the entry at position {}: {}", directory_,
                                                      moment.position, entry.error().message()));

@@ -73,8 +73,9 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
   if (gate_ != nullptr && gate_->is_armed() && !gate_->Admits(entry, IngressGate::NowNs())) {
     return std::unexpected(AppendError::kBackPressured);
   }
-  const bool has_rules = rules_.load(std::memory_order_relaxed) != 0 || ActivatesRules(entry);
-  const std::uint32_t form = has_rules ? kNewestEntryForm : 0;
+  const std::uint32_t rules = rules_.load(std::memory_order_relaxed);
+  const std::uint32_t checked_form = rules >= kRulesOfCheckedTimes ? 2 : 1;
+  const std::uint32_t form = rules != 0 || ActivatesRules(entry) ? checked_form : 0;
   const std::int64_t result = AeronNode::Append(packer_.Pack(entry, form));
   if (result <= 0) {
     // Treat every rejection as temporary. The next duty cycle detects a lost leadership.

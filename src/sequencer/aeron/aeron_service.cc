@@ -48,7 +48,7 @@ bool AeronService::LoadSnapshot(std::int64_t position) {
 void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t position,
                            std::int64_t timestamp_ns) {
   threads_.traffic().OnApplied(options_.clock->MonotonicNs());
-  const auto unpacked = unpacker_.Unpack(logged);
+  const auto unpacked = unpacker_.Unpack(logged, timestamp_ns);
   const auto entry = unpacked.value_or(std::span<const std::byte>());
   const auto is_skipped = fatal_entry_.Skips(position, timestamp_ns, entry, state_);
   if (!is_skipped) {

@@ -3,13 +3,14 @@
 #include <jni.h>
 
 #include "sequencer/aeron/jvm/java_machine.h"
+#include "sequencer/aeron/recording/entry_packing.h"
 
 namespace lockstep {
 namespace {
 
 const Clock* log_clock = nullptr;
 
-jlong JNICALL NowNs(JNIEnv* /*env*/, jclass /*type*/) { return log_clock->WallNs(); }
+jlong JNICALL NowNs(JNIEnv* /*env*/, jclass /*type*/) { return CheckedTime(log_clock->WallNs()); }
 
 }  // namespace
 

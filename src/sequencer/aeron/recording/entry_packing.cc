@@ -17,6 +17,8 @@ namespace {
 constexpr std::uint16_t kMark = 0xFFFF;
 
 enum class Kind : std::uint8_t { kPacked = 0, kCheckedPacked = 1, kCheckedPlain = 2 };
+// Added to the kind in format 2.
+constexpr std::uint8_t kHasCheckedTime = 0x80;
 
 // The start of a logged entry that carries the mark.
 struct Prefix {
@@ -58,6 +60,14 @@ bool HasAllCommands(std::span<const std::byte> entry) {
 }
 
 }  // namespace
+
+std::int64_t CheckedTime(std::int64_t time_ns) {
+  auto check = static_cast<std::uint64_t>(time_ns) >> 8U;
+  for (const unsigned shift : {32U, 16U, 8U}) {
+    check ^= check >> shift;
+  }
+  return (time_ns & ~std::int64_t{0xFF}) | static_cast<std::uint8_t>(~check);
+}
 
 bool HasChecksum(std::span<const std::byte> logged) {
   Prefix prefix;
@@ -103,6 +113,9 @@ std::span<const std::byte> EntryPacker::Pack(std::span<const std::byte> entry, s
               .schema_version = static_cast<std::uint8_t>(ReadMessageHeader(entry).version)};
     std::ranges::copy(entry.subspan(sizeof(prefix)), logged.subspan(sizeof(prefix)).begin());
   }
+  if (form == 2) {
+    prefix.kind = static_cast<Kind>(std::to_underlying(prefix.kind) | kHasCheckedTime);
+  }
   PutPrefix(logged, prefix);
   prefix.word = ChecksumOf(logged);
   PutPrefix(logged, prefix);
@@ -122,6 +135,7 @@ Result<std::span<const std::byte>> EntryUnpacker::Unpack(std::span<const std::by
     return HasAllCommands(entry) ? Result<std::span<const std::byte>>(entry)
                                  : Damaged("its commands do not match the count in its header");
   }
+  prefix.kind = static_cast<Kind>(std::to_underlying(prefix.kind) & ~kHasCheckedTime);
   if (prefix.kind > Kind::kCheckedPlain) {
     return Error(StatusCode::kUnimplemented,
                  fmt::format("its format {} is unknown: a newer program wrote it",
@@ -139,6 +153,16 @@ Result<std::span<const std::byte>> EntryUnpacker::Unpack(std::span<const std::by
   const auto entry = UnpackRest(logged.subspan(kCheckedPrefixBytes), entry_bytes);
   return entry.empty() ? Damaged("its commands cannot be unpacked")
                        : Result<std::span<const std::byte>>(entry);
+}
+
+Result<std::span<const std::byte>> EntryUnpacker::Unpack(std::span<const std::byte> logged,
+                                                         std::int64_t time_ns) {
+  auto entry = Unpack(logged);
+  if (entry && CheckedTime(time_ns) != time_ns && HasChecksum(logged) &&
+      (logged[offsetof(Prefix, kind)] & std::byte{kHasCheckedTime}) != std::byte{}) {
+    return Damaged(fmt::format("its time {} has a wrong check byte", time_ns));
+  }
+  return entry;
 }
 
 std::span<const std::byte> EntryUnpacker::UnpackRest(std::span<const std::byte> packed,

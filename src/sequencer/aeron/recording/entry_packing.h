@@ -18,9 +18,13 @@
 
 namespace lockstep {
 
-// The newest entry format: 0 has no checksum, 1 has one. A program reads all formats up to its
-// newest, so one log may mix formats.
-inline constexpr std::uint32_t kNewestEntryForm = 1;
+// The newest entry format: 0 has no checksum, 1 has one, and 2 also promises a CheckedTime. A program
+// reads all formats up to its newest, so one log may mix formats.
+inline constexpr std::uint32_t kNewestEntryForm = 2;
+
+// The time with a check byte in place of its lowest one. Aeron stamps an entry after the checksum
+// is computed, so the time must protect itself.
+[[nodiscard]] std::int64_t CheckedTime(std::int64_t time_ns);
 
 inline constexpr std::size_t kPackedPrefixBytes = 12;
 
@@ -51,6 +55,9 @@ class EntryUnpacker {
   // kCorruption: the bytes have changed since they were written; the message says which check
   // failed. kUnimplemented: a newer program wrote the entry.
   [[nodiscard]] Result<std::span<const std::byte>> Unpack(std::span<const std::byte> logged);
+  // Also checks the time in Aeron's header.
+  [[nodiscard]] Result<std::span<const std::byte>> Unpack(std::span<const std::byte> logged,
+                                                          std::int64_t time_ns);
 
  private:
   // `packed` is an EntryHeader and packed commands. Empty: they do not unpack to `entry_bytes`.

@@ -57,6 +57,23 @@ TEST(EntryPacking, ShrinksEntriesAndRestoresThem) {
   }
 }
 
+TEST(EntryPacking, FindsEveryFlippedBitOfTheTime) {
+  EntryPacker packer;
+  EntryUnpacker unpacker;
+  const std::int64_t time_ns = CheckedTime(1'800'000'000'123'456'789);
+  EXPECT_EQ(time_ns / 256, 1'800'000'000'123'456'789 / 256);
+  for (const int orders : {0, 60}) {
+    const Bytes checked = CopyOf(packer.Pack(EntryOf(orders), 2));
+    const Bytes older = CopyOf(packer.Pack(EntryOf(orders), 1));
+    EXPECT_TRUE(unpacker.Unpack(checked, time_ns));
+    EXPECT_FALSE(unpacker.Unpack(checked, 0));
+    for (int bit = 0; bit < 64; ++bit) {
+      EXPECT_FALSE(unpacker.Unpack(checked, time_ns ^ (std::int64_t{1} << bit))) << bit;
+      EXPECT_TRUE(unpacker.Unpack(older, time_ns ^ (std::int64_t{1} << bit))) << bit;
+    }
+  }
+}
+
 TEST(EntryPacking, FindsTheEntryAtWhichOlderProgramsMustExit) {
   EXPECT_FALSE(ActivatesRules(EntryOf(3)));
   std::array<std::byte, limits::kMaxBatchBytes> buffer{};
