@@ -109,6 +109,10 @@ class SecondSite(ChangingSite):
         self.change("growing", GROWN)
         self.assertEqual(self.timeline([4, 5, 6]), timeline)
 
+        self.write_layout(GROWN + "[secrets]\nfeed = 2\n")
+        self.assertIn("could no longer fence 192.0.2.1", self.operator.run(APPLY, code=1))
+        self.write_layout(GROWN)
+
         for host in self.members:
             host.boot()
         for host in self.members:

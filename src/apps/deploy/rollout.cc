@@ -212,8 +212,7 @@ class Rollout {
       }));
     }
     if (step.kind == ChangeStep::Kind::kStopNode || step.kind == ChangeStep::Kind::kRetire) {
-      Stop(step);
-      return Status::Ok();
+      return Stop(step);
     }
     const std::string restarts =
         step.restarts.empty() ? "" : fmt::format("--restart {}", fmt::join(step.restarts, ","));
@@ -255,20 +254,42 @@ class Rollout {
                   PathExists(path) ? RENAME_EXCHANGE : 0) != 0) {
       return IoError(path, "rename", errno);
     }
+    std::error_code ignored;
+    std::filesystem::remove(UnstoppedNote(host), ignored);
     return SyncDirectory(options_.directory);
   }
 
-  // The other members drop the host's tunnel key, so it does no harm if it runs on.
-  void Stop(const ChangeStep& step) const {
+  [[nodiscard]] std::string UnstoppedNote(const std::string& host) const {
+    return options_.directory + kUnstoppedFolder + "/" + host;
+  }
+
+  // The other members drop the host's tunnel key, so it does no harm if it runs on. But the members
+  // of a lost site could elect a leader among themselves.
+  [[nodiscard]] Status Stop(const ChangeStep& step) const {
     const auto stopped = Remote(step.host).Run(
         fmt::format("systemctl disable --quiet --now {}", fmt::join(step.stops, " ")));
-    if (!stopped) {
-      fmt::print("     skipped: {}\n", stopped.error().message());
+    const std::string note = UnstoppedNote(step.host);
+    std::error_code ignored;
+    if (stopped) {
+      std::filesystem::remove(note, ignored);
+    } else if (!step.fenced_by.empty()) {
+      LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(options_.directory + kUnstoppedFolder));
+      LOCKSTEP_RETURN_IF_ERROR(WritePrivateFile(note, AsBytes(step.fenced_by)));
     }
-    if (std::error_code ignored; step.kind == ChangeStep::Kind::kRetire) {
+    if (step.kind == ChangeStep::Kind::kRetire) {
       std::filesystem::rename(PathOf(step.host), PathOf(kStagedBundle), ignored);
       std::filesystem::remove_all(PathOf(kStagedBundle), ignored);
     }
+    if (!stopped && step.must_stop) {
+      return {StatusCode::kUnavailable,
+              fmt::format("after this change, {} could no longer fence {}, which may return and "
+                          "take orders: {}\nIf its disk is wiped or destroyed, delete {}",
+                          step.fenced_by, step.host, stopped.error().message(), note)};
+    }
+    if (!stopped) {
+      fmt::print("     skipped: {}\n", stopped.error().message());
+    }
+    return Status::Ok();
   }
 
   [[nodiscard]] Status AwaitMajorityWithout(const std::string& name) const {

@@ -69,6 +69,7 @@ class ChangePlanner {
         installed_(change.exchange.bundles) {}
 
   Result<std::vector<ChangeStep>> Plan() {
+    StopUnfenced();
     for (const PlannedHost& host : layout_.hosts) {
       if (change_.exchange.IsMovingTo(layout_, host) && !live_.promoted.contains(host.name)) {
         steps_.push_back({.kind = StepKind::kPromote, .host = host.name});
@@ -182,7 +183,33 @@ class ChangePlanner {
       if (bundle.HasNode()) {
         step.stops.emplace_back(kTunnelUnit);
       }
+      if (change_.exchange.former.contains(name) && bundle.HasNode()) {
+        step.fenced_by = layout_.MembersOf(bundle.cluster.empty() ? layout_.home() : bundle.cluster)
+                             .front()
+                             .name;
+        step.must_stop = EndsFenceOf(step.fenced_by);
+      }
       steps_.push_back(std::move(step));
+    }
+  }
+
+  // An old member knows only its standby's address and tunnel key, and the secret of that time.
+  [[nodiscard]] bool EndsFenceOf(const std::string& promoted) const {
+    const PlannedHost* const host = layout_.FindHost(promoted);
+    return host == nullptr || host->IsStandby() ||
+           layout_.secrets.wireguard > change_.applied.secrets.wireguard ||
+           layout_.secrets.feed > change_.applied.secrets.feed;
+  }
+
+  void StopUnfenced() {
+    for (const auto& [name, promoted] : change_.exchange.unstopped) {
+      if (layout_.FindHost(name) == nullptr && EndsFenceOf(promoted)) {
+        steps_.push_back({.kind = StepKind::kRetire,
+                          .host = name,
+                          .stops = {kNodeUnit},
+                          .fenced_by = promoted,
+                          .must_stop = true});
+      }
     }
   }
 

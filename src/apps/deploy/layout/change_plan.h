@@ -38,6 +38,8 @@ struct ChangeStep {
   bool interrupts_node = false;  // so the other members must have a majority
   bool ends_move = false;        // a cluster of one gains its members, which must have a copy
   bool awaits_node = false;      // the next step needs it to serve
+  std::string fenced_by{};       // for a member that a move has left behind: the promoted host
+  bool must_stop = false;        // because this change ends that fence
   AdminWords words{};
   std::string service_key{};  // its name
 

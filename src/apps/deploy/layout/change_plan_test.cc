@@ -306,6 +306,36 @@ TEST_F(MovePlanTest, TheOldMembersStillReachTheFenceUntilItsKeyIsReplaced) {
   EXPECT_THAT(Tunnel("198.51.100.1"), Not(HasSubstr(old_member)));
 }
 
+TEST_F(MovePlanTest, AChangeThatEndsTheFenceMustStopTheOldMembers) {
+  const auto must_stop = [this] {
+    std::vector<std::string> hosts;
+    for (const std::vector<ChangeStep> steps = Plan().value(); const ChangeStep& step : steps) {
+      if (step.must_stop) {
+        EXPECT_EQ(step.fenced_by, "198.51.100.1");
+        hosts.push_back(step.host);
+      }
+    }
+    return hosts;
+  };
+  Edit(kMainSite, kSecondSite);
+  EXPECT_THAT(must_stop(), ElementsAre());
+  Edit("feed = 1", "feed = 2");
+  EXPECT_THAT(must_stop(), ElementsAre("192.0.2.4", "192.0.2.5", "192.0.2.6"));
+  Edit("feed = 2", "feed = 1");
+  Apply(SIZE_MAX);
+
+  exchange_.unstopped["192.0.2.5"] = "198.51.100.1";
+  EXPECT_THAT(Texts(), ElementsAre());
+  for (const auto& [from, to] : {std::pair("['198.51.100.1'", "['198.51.100.9'"),
+                                 {"wireguard = 1", "wireguard = 2"},
+                                 {"feed = 1", "feed = 2"}}) {
+    Edit(from, to);
+    ASSERT_THAT(must_stop(), ElementsAre("192.0.2.5")) << to;
+    EXPECT_THAT(Texts().front(), HasSubstr("192.0.2.5: leave"));
+    Edit(to, from);
+  }
+}
+
 TEST_F(MovePlanTest, AClusterMovesAwayAndBackWhereverThatIsInterrupted) {
   const std::string away = std::string(kSecondSite) + "\nstandby = '192.0.2.4'";
   const std::string settings = exchange_.bundles.at("192.0.2.5").files.at(kBundledSettings);

@@ -145,6 +145,11 @@ Result<ExchangeDirectory> ReadExchangeDirectory(const std::string& directory) {
         .has_predecessors = fields["HAS_PREDECESSORS"] == "1",
         .relays = fields["RELAYS"] == "1"};
   }
+  for (const auto& entry :
+       std::filesystem::directory_iterator(directory + kUnstoppedFolder, ignored)) {
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange.unstopped[entry.path().filename()],
+                              ReadTextFile(entry.path()));
+  }
   return exchange;
 }
 

@@ -18,6 +18,7 @@ namespace lockstep::setup {
 // The layout that was last applied. A directory of `init` with options has none at first.
 inline constexpr char kAppliedLayout[] = "applied.toml";
 inline constexpr char kServiceKeysFolder[] = "/service-keys";
+inline constexpr char kUnstoppedFolder[] = "/unstopped";
 inline constexpr char kCoordinatorKeyName[] = "coordinator";
 // With separate duties, the commands that work from this directory sign with a program's key.
 inline constexpr char kSetupKeyName[] = "setup";
@@ -49,6 +50,8 @@ struct ExchangeDirectory {
   std::map<std::string, ServiceKey> service_keys;  // by name
   BundlesByHost bundles;
   BundlesByHost former;  // of the nodes that a move leaves behind; see SettleMoves
+  // Such members that `apply` could not stop, each with the promoted host that fences it.
+  TextsByName unstopped;
 
   // Returns null if the key must be created, or be replaced to reach that generation.
   [[nodiscard]] const ServiceKey* FindServiceKey(const std::string& name,
