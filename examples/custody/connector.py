@@ -33,6 +33,7 @@ class Connector:
         self.api = api
         self.wallet = wallet
         self.api.point = wallet.last_point()  # an exchange that has lost this point suspends its withdrawals
+        self.api.claimant = wallet.claimant
         self.workers = ThreadPoolExecutor(PARALLEL_REQUESTS)
         self.postponed: dict[object, float] = {}  # when to retry each failed item, by id
         self.unknown_since: dict[str, float] = {}  # of lost deposits that the exchange does not know, by id

@@ -41,6 +41,7 @@ class SignedApi:
         self.secret = secret.encode()
         # The newest point of the exchange's log that a response has named. None: do not ask for points.
         self.point: str | None = None
+        self.claimant = 0  # of a connector that vouches for the unused deposit addresses
         self._timeline: str | None = None
         self._lock = threading.Lock()
 
@@ -71,8 +72,8 @@ class SignedApi:
         with self._lock:
             if self.point is not None:
                 headers["X-Lockstep-Point"] = self.point or "none"
-            if self._timeline is not None:  # the point comes from a response, and not from the wallet
-                headers["X-Lockstep-Watching"] = "true"
+            if self.claimant and self._timeline is not None:  # the point comes from a response, and not from the wallet
+                headers["X-Lockstep-Watching"] = str(self.claimant)
         for _ in range(MAX_REDIRECTS + 1):
             uses_tls = url.scheme == "https" or self.url.startswith("https:")
             connect = http.client.HTTPSConnection if uses_tls else http.client.HTTPConnection

@@ -75,19 +75,15 @@ class HttpApiReply final : public ApiReply {
       reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
     if (points_ != nullptr) {
-      points_->Stamp(reply, watcher_);
+      points_->Stamp(reply);
     }
     responder_->Send(std::move(reply));
   }
 
-  void StampWith(const PointGate& points, std::uint64_t watcher) {
-    points_ = &points;
-    watcher_ = watcher;
-  }
+  void StampWith(const PointGate& points) { points_ = &points; }
 
  private:
   const PointGate* points_ = nullptr;
-  std::uint64_t watcher_ = 0;
   std::shared_ptr<HttpResponder> responder_;
   std::string target_;
 };
@@ -100,7 +96,7 @@ struct HeldRequest {
   std::string json;
   std::string peer;
   std::string point;  // empty: the sender is no witness
-  bool is_watching;
+  std::string watching;
   std::shared_ptr<HttpApiReply> reply;
 };
 
@@ -208,7 +204,7 @@ class AdminGateway::Impl final : public HttpHandler {
                     .json = std::string(attempt.parameters),
                     .peer = std::string(attempt.peer),
                     .point = std::string(point),
-                    .is_watching = request.Header(kWatchingHeader) == "true",
+                    .watching = std::string(request.Header(kWatchingHeader)),
                     .reply = reply});
     if (is_admitted) {
       CheckPoint(held);
@@ -221,8 +217,8 @@ class AdminGateway::Impl final : public HttpHandler {
     if (held->point.empty()) {
       return Resume(*held);
     }
-    points_.Admit(held->point, held->is_watching, held->call, [this, held] {
-      held->reply->StampWith(points_, held->is_watching ? held->call.identity.account.value() : 0);
+    points_.Admit(held->point, held->watching, held->call, [this, held] {
+      held->reply->StampWith(points_);
       Resume(*held);
     });
   }

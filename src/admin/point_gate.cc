@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "base/strings.h"
 #include "gateway/api/api_error.h"
 #include "protocol/permissions.h"
 
@@ -31,22 +32,27 @@ std::string_view PointGate::PointOf(const HttpRequest& request, const Identity& 
   return keeper_ != nullptr && moves_money ? request.Header(kPointHeader) : std::string_view();
 }
 
-void PointGate::Admit(std::string_view point, bool is_watching, const ApiCall& call,
+void PointGate::Admit(std::string_view point, std::string_view watching, const ApiCall& call,
                       const std::function<void()>& serve) {
-  if (const auto parsed = LogPoint::Parse(point)) {
-    Try(*parsed, is_watching, call, serve, kPointTries);
-  } else {
-    call.Reject(MakeError(ErrorKind::kInvalidParameter, kPointHeader));
+  const auto parsed = LogPoint::Parse(point);
+  const std::uint64_t claimant = ParseExact<std::uint64_t>(watching).value_or(0);
+  if (!parsed || (claimant == 0 && !watching.empty())) {
+    return call.Reject(
+        MakeError(ErrorKind::kInvalidParameter, parsed ? kWatchingHeader : kPointHeader));
   }
+  const auto note_and_serve = [this, claimant, seen = *parsed, now_ns = call.received_ns, serve] {
+    if (claimant != 0) {
+      keeper_->OnWatching(claimant, seen, now_ns);
+    }
+    serve();
+  };
+  Try(*parsed, call, note_and_serve, kPointTries);
 }
 
-void PointGate::Try(const LogPoint& point, bool is_watching, const ApiCall& call,
-                    const std::function<void()>& serve, int tries_left) {
+void PointGate::Try(const LogPoint& point, const ApiCall& call, const std::function<void()>& serve,
+                    int tries_left) {
   switch (keeper_->Check(point)) {
     case TimelineKeeper::Finding::kPresent:
-      if (is_watching) {
-        keeper_->ConfirmStart(point);
-      }
       return serve();
     case TimelineKeeper::Finding::kLost:
       return RefuseWitness(call, "The log lacks this point, so a new timeline begins. Try again.");
@@ -59,20 +65,17 @@ void PointGate::Try(const LogPoint& point, bool is_watching, const ApiCall& call
     return RefuseWitness(call, "This node cannot check the point yet. Try again.");
   }
   ++waiting_;
-  loop_.After(kPointRetryPause, [this, point, is_watching, call, serve, tries_left] {
+  loop_.After(kPointRetryPause, [this, point, call, serve, tries_left] {
     --waiting_;
-    Try(point, is_watching, call, serve, tries_left - 1);
+    Try(point, call, serve, tries_left - 1);
   });
 }
 
-void PointGate::Stamp(HttpReply& reply, std::uint64_t watcher) const {
+void PointGate::Stamp(HttpReply& reply) const {
   const bool is_result = reply.status < 500 && reply.status != 307;
   if (const auto point = keeper_->Point(); point && is_result) {
     reply.headers.emplace_back(kPointHeader, point->ToText());
     reply.headers.emplace_back(kTimelineHeader, std::to_string(keeper_->state().id));
-    if (watcher != 0) {
-      keeper_->NoteWatcher(watcher, *point);
-    }
   }
 }
 

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <string_view>
 
@@ -23,17 +22,16 @@ class PointGate {
 
   // The text of the request's point. Empty if it has none, or if its sender may not move money.
   [[nodiscard]] std::string_view PointOf(const HttpRequest& request, const Identity& sender) const;
-  // Calls `serve`, now or within about a second, or rejects the call. `is_watching`: see
+  // Calls `serve`, now or within about a second, or rejects the call. `watching` is the text of
   // kWatchingHeader.
-  void Admit(std::string_view point, bool is_watching, const ApiCall& call,
+  void Admit(std::string_view point, std::string_view watching, const ApiCall& call,
              const std::function<void()>& serve);
-  // Adds the current point and timeline to the response to an admitted call. `watcher` is the
-  // account of a witness that is watching, or 0.
-  void Stamp(HttpReply& reply, std::uint64_t watcher) const;
+  // Adds the current point and timeline to the response to an admitted call.
+  void Stamp(HttpReply& reply) const;
 
  private:
-  void Try(const LogPoint& point, bool is_watching, const ApiCall& call,
-           const std::function<void()>& serve, int tries_left);
+  void Try(const LogPoint& point, const ApiCall& call, const std::function<void()>& serve,
+           int tries_left);
 
   TimelineKeeper* const keeper_;
   IoThread& loop_;

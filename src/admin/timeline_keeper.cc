@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/logging.h"
+#include "base/time_units.h"
 #include "lockstep_sbe/TimelineStepKind.h"
 #include "protocol/rules.h"
 #include "protocol/timeline/continuity_guards.h"
@@ -70,7 +71,6 @@ void TimelineKeeper::OpenEpoch(std::uint64_t epoch, EntryBuilder& entry) {
     guards = parts_.witnesses & kTimelineCoordinator;  // which repeats the lost freezes
   } else if (has_timelines && parts_.started_ns && now.time_ns < *parts_.started_ns) {
     guards = parts_.witnesses | kTimelineAfterStart;
-    start_follows_ns_ = now.time_ns;
   }
   // A standby has followed the Auth service itself.
   if ((guards & kTimelineCoordinator) != 0 &&
@@ -93,12 +93,6 @@ bool TimelineKeeper::IsEpochOpened() const {
 
 void TimelineKeeper::Step(std::int64_t monotonic_ns) {
   const std::scoped_lock lock(mutex_);
-  for (auto& [account, watcher] : watchers_) {
-    watcher.called_ns = watcher.called_ns.value_or(monotonic_ns);
-  }
-  std::erase_if(watchers_, [&](const auto& watcher) {
-    return watcher.second.called_ns < monotonic_ns - kMaxUnseenNs;
-  });
   const Progress now = parts_.progress();
   if (loss_.cause == TimelineCause::kNewLog && now.epoch != 0 && now.rules >= kRulesOfTimelines &&
       IsLossOpen(loss_, now)) {
@@ -140,9 +134,6 @@ void TimelineKeeper::AskSecondSite(OffsitePosition& offsite) {
     return;
   }
   if (offsite.Covers(view_.runs().back().position + 1)) {
-    if (!offsite.is_waived()) {
-      ReturnAddresses(start_follows_ns_, now);
-    }
     EndWait(kTimelineSecondSite, now);
   } else {
     offsite.Demand();
@@ -188,34 +179,35 @@ TimelineKeeper::Finding TimelineKeeper::Check(const LogPoint& point) {
   return Finding::kLost;
 }
 
-void TimelineKeeper::ConfirmStart(const LogPoint& point) {
+void TimelineKeeper::OnWatching(std::uint64_t claimant, const LogPoint& point,
+                                std::int64_t wall_ns) {
+  constexpr std::int64_t kRenewalNs = 60 * kNsPerSecond;
   const std::scoped_lock lock(mutex_);
-  if (point.time_ns < parts_.started_ns) {
-    ReturnAddresses(point.time_ns, parts_.progress());
+  const AddressLease& lease = view_.address_lease;
+  const bool is_holder = claimant == lease.claimant;
+  if (is_holder) {
+    watched_ = point;
+  }
+  const std::int64_t due_ns =
+      std::max(lease.until_ns - (is_holder ? AddressLease::kLengthNs - kRenewalNs : 0),
+               lease_asked_ns_ + kNsPerSecond);  // a cluster without custody terms grants none
+  if (parts_.started_ns && parts_.progress().rules >= kRulesOfHeldAddresses &&
+      (wall_ns >= due_ns || (is_holder && lease.held_ns != 0))) {
+    lease_asked_ns_ = wall_ns;
+    Submit({.kind = sbe::TimelineStepKind::PROCEED,
+            .timeline = view_.state.id,
+            .number = static_cast<std::uint64_t>(point.time_ns),
+            .expected = claimant,
+            .options = kTimelineAfterStart});
   }
 }
 
-void TimelineKeeper::NoteWatcher(std::uint64_t account, const LogPoint& point) {
+bool TimelineKeeper::IsWitnessed(std::int64_t position, std::int64_t wall_ns) const {
   const std::scoped_lock lock(mutex_);
-  if (parts_.started_ns) {
-    watchers_[account] = {.position = point.position};
-  }
-}
-
-bool TimelineKeeper::IsWitnessed(std::int64_t position) const {
-  const std::scoped_lock lock(mutex_);
-  return std::ranges::all_of(
-      watchers_, [&](const auto& watcher) { return watcher.second.position >= position; });
-}
-
-void TimelineKeeper::ReturnAddresses(std::int64_t seen_ns, const Progress& now) {
-  if (now.rules >= kRulesOfHeldAddresses && seen_ns != 0 && seen_ns != returned_for_ns_ &&
-      Submit({.kind = sbe::TimelineStepKind::PROCEED,
-              .timeline = view_.state.id,
-              .number = static_cast<std::uint64_t>(seen_ns),
-              .options = kTimelineAfterStart})) {
-    returned_for_ns_ = seen_ns;
-  }
+  const AddressLease& lease = view_.address_lease;
+  // A point from before the timeline may name a position that the log has lost.
+  const std::int64_t seen = watched_.time_ns >= view_.state.began_ns ? watched_.position : 0;
+  return wall_ns >= lease.until_ns || seen >= std::min(position, lease.assigned_position);
 }
 
 void TimelineKeeper::OnLostEntry(std::int64_t time_ns) {

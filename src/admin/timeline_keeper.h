@@ -14,7 +14,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <mutex>
 #include <optional>
 #include <span>
@@ -79,24 +78,16 @@ class TimelineKeeper final : public TimelineListener {
   void AskSecondSite(OffsitePosition& offsite);
 
   [[nodiscard]] Finding Check(const LogPoint& point);
-  // For a point that Check has found, from a witness that has never seen a later one.
-  void ConfirmStart(const LogPoint& point);
-  // The witness with this account, which could confirm a start, is being sent this point.
-  void NoteWatcher(std::uint64_t account, const LogPoint& point);
-  // Whether all such witnesses have been sent this position, except those that have gone silent.
-  [[nodiscard]] bool IsWitnessed(std::int64_t position) const;
+  // For a point that Check has found, from a connector that has never seen a later one.
+  void OnWatching(std::uint64_t claimant, const LogPoint& point, std::int64_t wall_ns);
+  // Whether a customer may see the deposit addresses that the log has up to this position.
+  [[nodiscard]] bool IsWitnessed(std::int64_t position, std::int64_t wall_ns) const;
   // The second site has an entry with this time, which the log lacks. May be repeated.
   void OnLostEntry(std::int64_t time_ns);
   // Covers all that this node has executed as leader. Empty if it has logged no run.
   [[nodiscard]] std::optional<LogPoint> Point() const;
 
  private:
-  struct Watcher {
-    std::int64_t position = 0;
-    // Of the first Step after its call. An idle log's own time stands still.
-    std::optional<std::int64_t> called_ns{};
-  };
-
   [[nodiscard]] bool IsLossOpen(const LossNote& loss, const Progress& now) const;
   [[nodiscard]] bool IsRunApplied() const;
   // Empty if the log lacks the run.
@@ -106,7 +97,6 @@ class TimelineKeeper final : public TimelineListener {
   [[nodiscard]] std::uint64_t NewId() const;
   [[nodiscard]] bool LeadsAndAwaits(std::uint8_t witnesses, const Progress& now) const;
   void EndWait(std::uint8_t witnesses, const Progress& now) const;
-  void ReturnAddresses(std::int64_t seen_ns, const Progress& now);
   bool Submit(const TimelineRequest& step) const;
 
   const Parts parts_;
@@ -120,10 +110,9 @@ class TimelineKeeper final : public TimelineListener {
   std::uint64_t run_ = 0;          // of that epoch
   std::uint64_t applied_run_ = 0;  // this node's newest run in the log
   bool is_run_submitted_ = false;
-  std::int64_t start_follows_ns_ = 0;  // the log's time before the start that this node has logged
-  std::map<std::uint64_t, Watcher> watchers_;  // by account
-  std::int64_t returned_for_ns_ = 0;           // the last argument of ReturnAddresses
-  std::optional<std::int64_t> wait_ends_ns_;   // monotonic
+  LogPoint watched_;  // the last point that the holder of the AddressLease has sent
+  std::int64_t lease_asked_ns_ = 0;
+  std::optional<std::int64_t> wait_ends_ns_;  // monotonic
   std::int64_t last_position_ = 0;
   std::optional<std::int64_t> progress_ns_;  // monotonic; when Step first saw that position
   bool is_log_stalled_ = false;

@@ -11,7 +11,6 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import requests
 from clusters import Clusters
-from custody import name_custody_cluster
 from customer_venue import admin, send
 from exchange import ROOT, wait_until
 
@@ -132,22 +131,6 @@ def test_a_guarded_start_opens_without_a_dead_coordinator(venue):
     venue.back_up("A0")
     wait_until(venue.trades)
     wait_until(lambda: "the Coordinator has not confirmed this start" in (venue.data / "A0.log").read_text())
-
-
-@pytest.mark.parametrize("venue", ["[timelines]\nguard_starts = true"], ids=["guarded"], indirect=True)
-def test_only_a_coordinator_that_kept_running_returns_the_deposit_addresses(venue):
-    def unused():
-        return venue.ask("A", "GET", "custody/terms")[0]["unusedAddresses"]
-
-    wait_until(venue.trades)
-    name_custody_cluster(venue, "A")
-    venue.ask("A", "PUT", "custody/terms", asset="USDT", network="PLAY")
-    venue.ask("A", "POST", "custody/deposit-address", network="PLAY", address="play-1")
-    venue.back_up("A0")
-    wait_until(lambda: venue.trades() and unused() == 1)
-    venue.back_up("A0", "coordinator")
-    wait_until(venue.trades)
-    assert unused() == 0
 
 
 @pytest.mark.parametrize("venue", ["[timelines]\nclose_markets = true"], ids=["closing"], indirect=True)

@@ -197,8 +197,6 @@ def test_a_guarded_start_opens_when_the_second_site_has_it(site, has_standby):
 
     site.open(has_standby, () if has_standby else ("node0",), sections="[timelines]\nguard_starts = true\nwitness_wait_seconds = 3600")
     wait_until(trades)
-    site.send("PUT", "/admin/v1/custody/terms", asset="USDT", network="PLAY")
-    site.send("POST", "/admin/v1/custody/deposit-address", network="PLAY", address="play-1")
     site.kill("node0")
     site.start_member()
     wait_until(lambda: site.send("GET", "/admin/v1/timeline").json().get("awaitsSecondSite"))
@@ -208,7 +206,6 @@ def test_a_guarded_start_opens_when_the_second_site_has_it(site, has_standby):
     else:
         site.start_backup()
     wait_until(trades, TIMEOUT_S)
-    assert site.send("GET", "/admin/v1/custody/terms").json()[0]["unusedAddresses"] == 1
 
 
 @slow

@@ -109,26 +109,35 @@ def test_a_connector_that_has_watched_returns_the_addresses_of_a_start_but_not_o
             watching.url = f"http://{site.address}"
             return unused_addresses(watching)
 
+        def ask_for_address(customer):
+            return api_at(site.address, site.keys[customer]).call("GET", "/sapi/v1/capital/deposit/address", coin="USDT")["address"]
+
         admin = Operator(site.address, site.keys["admin"])
         admin.set_terms("PLAY")
         for number in range(3):
             admin("POST", "custody/deposit-address", network="PLAY", address=f"play-{number}")
         watching = api_at(site.address, site.keys["admin"])
-        watching.point = ""
-        assert call_as_witness() == 3
+        watching.point, watching.claimant = "", 7
+        assert [call_as_witness(), call_as_witness()] == [3, 3]
+        admin("POST", "custody/deposit-address", network="PLAY", address="play-3")  # follows the lease in the log
 
         site.restart()
         restarted = api_at(site.address, site.keys["admin"])
-        restarted.point = watching.point  # a stored point may be old, or may have gone back too
-        assert [unused_addresses(restarted), unused_addresses(restarted)] == [0, 0]
-        wait_until(lambda: call_as_witness() == 3)
+        restarted.point, restarted.claimant = watching.point, 7  # a stored point may be old, or may have gone back too
+        assert unused_addresses(restarted) == 0
+        wait_until(lambda: call_as_witness() == 4)
 
-        # The witness calls only until the customer has the address, and must know of it by then.
+        # A connector that is cut off does not learn of the assignment, so no customer may see the address.
         site.snapshot()
+        with pytest.raises(Unavailable, match="has not confirmed this address"):
+            ask_for_address("maker")
+        site.roll_back()
+        wait_until(lambda: call_as_witness() == 4)
+
         with ThreadPoolExecutor() as pool:
-            given = pool.submit(api_at(site.address, site.keys["maker"]).call, "GET", "/sapi/v1/capital/deposit/address", coin="USDT")
-            wait_until(lambda: unused_addresses(api_at(site.address, site.keys["admin"])) == 2)
+            given = pool.submit(ask_for_address, "taker")
             wait_until(lambda: given.done() or call_as_witness() < 0)
+        assert given.result() == "play-0"
         site.roll_back()
         with pytest.raises(Unavailable, match="lacks this point"):
             call_as_witness()

@@ -158,7 +158,7 @@ class Leader final : public HttpHandler {
                  .cluster = &membership_,
                  .engine_position = [this] { return position(); },
                  .partition = &view_,
-                 .is_witnessed = [this](std::int64_t at) { return timeline_.IsWitnessed(at); }});
+                 .is_witnessed = std::bind_front(&TimelineKeeper::IsWitnessed, &timeline_)});
     // Without history, a migration copies the open orders from the frozen book.
     const auto no_rows = [this](SymbolId, const ExportCursor&, const auto& done) {
       done(HistoryPage{{}, {position(), ExportCursor::Reads::kChanges, {}}});

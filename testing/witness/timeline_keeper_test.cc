@@ -206,19 +206,31 @@ TEST_F(TimelineKeeperTest, ANotedLossBeginsOneTimelineWhicheverMemberLeads) {
   EXPECT_FALSE(other.keeper.loss());
 }
 
-TEST_F(TimelineKeeperTest, APositionIsWitnessedOnceEveryWatcherHasItOrHasGoneSilent) {
-  Replica restarted(first_.log, NextNumber());
-  restarted.Lead();
-  const LogPoint early = restarted.Point();
-  restarted.keeper.NoteWatcher(1, early);
-  restarted.Execute();
-  restarted.keeper.NoteWatcher(2, restarted.Point());
-  EXPECT_TRUE(restarted.keeper.IsWitnessed(early.position));
-  EXPECT_FALSE(restarted.keeper.IsWitnessed(restarted.position()));
-  restarted.keeper.Step(2 * kMaxUnseenNs);
-  EXPECT_FALSE(restarted.keeper.IsWitnessed(restarted.position()));
-  restarted.keeper.Step(3 * kMaxUnseenNs + 1);
-  EXPECT_TRUE(restarted.keeper.IsWitnessed(restarted.position()));
+TEST_F(TimelineKeeperTest, AnAddressWaitsForTheConnectorUntilItsLeaseEndsEvenAfterAFailover) {
+  constexpr std::int64_t kNowNs = 2 * kNsPerSecond;
+  Replica leader(first_.log, NextNumber());
+  leader.Lead();
+  for (const char* command :
+       {"activate_rules rules=10 known_by_all=10", "create_asset asset=1 name=A1",
+        "set_custody_terms asset=1 network=N", "add_deposit_address network=N address=one"}) {
+    leader.Execute(command);
+  }
+  const LogPoint before = leader.Point();
+  leader.keeper.OnWatching(7, before, kNowNs);
+  leader.Commit();
+  EXPECT_TRUE(leader.keeper.IsWitnessed(leader.position(), kNowNs));
+  leader.Execute("assign_deposit_address account=1 network=N");
+
+  Replica next(leader.log, 0);
+  next.Lead();
+  next.keeper.OnWatching(7, before, kNowNs);
+  next.keeper.OnWatching(8, next.Point(), kNowNs);
+  EXPECT_FALSE(next.keeper.IsWitnessed(next.position(), kNowNs));
+  EXPECT_TRUE(next.keeper.IsWitnessed(before.position, kNowNs));
+  EXPECT_TRUE(next.keeper.IsWitnessed(next.position(), kNowNs + AddressLease::kLengthNs));
+  next.keeper.OnWatching(7, next.Point(), kNowNs);
+  next.Execute();
+  EXPECT_TRUE(next.keeper.IsWitnessed(next.position(), kNowNs));
 }
 
 TEST_F(TimelineKeeperTest, IdsJumpOnlyIfAllNodesHaveStarted) {

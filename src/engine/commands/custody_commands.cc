@@ -98,9 +98,7 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
   CustodyTables& custody = *state_.custody;
   const std::uint64_t* const known = custody.address_numbers.Find(NetworkKey(account, network));
   const std::uint64_t number = known != nullptr ? *known : pool->assigned + 1;
-  // One witness may have returned the address, while another knows of a loss.
-  if (number > pool->supplied || (known == nullptr && state_.rules() >= kRulesOfHeldAddresses &&
-                                  TimelineOf(state_).AwaitsWitness())) {
+  if (number > pool->supplied) {
     return RejectReason::NO_UNUSED_ADDRESS;
   }
 
@@ -118,6 +116,10 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
     custody.pools.Put(NetworkKey(0, network), {pool->supplied, number});
     custody.deposit_addresses.Put(NetworkKey(number, network), {address, account});
     custody.address_numbers.Put(NetworkKey(account, network), number);
+    if (state_.clock.now_ns < custody.address_lease.until_ns) {
+      custody.address_lease.assigned_position = state_.clock.log_position;
+      PublishTimeline(state_);
+    }
   }
   WriteAddressReport(events_, account, address);
   return RejectReason::NONE;

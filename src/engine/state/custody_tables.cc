@@ -25,6 +25,8 @@ namespace {
 constexpr std::uint64_t kHasExpiryQueue = std::uint64_t{1} << 63U;
 // Likewise, if the snapshot ends with the tables of ForEachNetworkTable.
 constexpr std::uint64_t kHasNetworkTables = std::uint64_t{1} << 62U;
+// Likewise, if an AddressLease follows all tables.
+constexpr std::uint64_t kHasAddressLease = std::uint64_t{1} << 61U;
 // Set in the number of a contested address, under its AddressKey.
 constexpr std::uint64_t kContested = std::uint64_t{1} << 63U;
 
@@ -241,16 +243,16 @@ void CustodyTables::WithdrawUnusedAddresses(std::optional<std::int64_t> held_ns)
   }
 }
 
-void CustodyTables::ReturnHeldAddresses(std::int64_t from_ns, std::int64_t to_ns) {
+void CustodyTables::ReturnHeldAddresses(std::int64_t after_ns) {
   for (const auto& [key, pool] : pools.rows()) {
     for (std::uint64_t number = pool.assigned; number > 0; --number) {
       const TableKey row{number, key[1], key[2]};
       const std::uint64_t* const held_ns = address_numbers.Find(HoldKeyOf(row));
-      if (held_ns == nullptr || std::cmp_less(*held_ns, from_ns) ||
-          std::cmp_greater(*held_ns, to_ns)) {
+      const bool returns = held_ns != nullptr && std::cmp_greater(*held_ns, after_ns);
+      EndHold(row);
+      if (!returns) {
         continue;
       }
-      EndHold(row);
       if (number == pool.assigned) {
         pools.Put(key, {.supplied = pool.supplied, .assigned = number - 1});
       } else {  // a later address is in use, so this one needs a new number
@@ -412,13 +414,17 @@ std::uint64_t CustodyTables::Digest() const {
   if (HasNetworkTables()) {
     ForEachNetworkTable(*this, add);
   }
+  if (address_lease.claimant != 0) {
+    digest = MixWords<sizeof(address_lease)>(digest, &address_lease);
+  }
   return HasQueues() ? MixWords<sizeof(expiry_)>(Mix(digest, expiring_.digest()), &expiry_)
                      : digest;
 }
 
 bool CustodyTables::Write(SnapshotWriter& writer) const {
   const std::uint64_t first_word = last_payment_id | (HasQueues() ? kHasExpiryQueue : 0) |
-                                   (HasNetworkTables() ? kHasNetworkTables : 0);
+                                   (HasNetworkTables() ? kHasNetworkTables : 0) |
+                                   (address_lease.claimant != 0 ? kHasAddressLease : 0);
   bool is_written = writer.Write(std::as_bytes(std::span(&first_word, 1)));
   const auto write = [&](const auto& table) { is_written = is_written && table.Write(writer); };
   ForEachTable(*this, write);
@@ -429,13 +435,14 @@ bool CustodyTables::Write(SnapshotWriter& writer) const {
   if (HasNetworkTables()) {
     ForEachNetworkTable(*this, write);
   }
-  return is_written;
+  return is_written &&
+         (address_lease.claimant == 0 || writer.Write(std::as_bytes(std::span(&address_lease, 1))));
 }
 
 Status CustodyTables::Read(SnapshotReader& reader, std::uint32_t max_accounts) {
   std::uint64_t first_word = 0;
   Status status = reader.Read(std::as_writable_bytes(std::span(&first_word, 1)));
-  last_payment_id = first_word & ~(kHasExpiryQueue | kHasNetworkTables);
+  last_payment_id = first_word & ~(kHasExpiryQueue | kHasNetworkTables | kHasAddressLease);
   const auto read = [&](auto& table) {
     if (status.ok()) {
       status = table.Read(reader, max_accounts);
@@ -448,6 +455,9 @@ Status CustodyTables::Read(SnapshotReader& reader, std::uint32_t max_accounts) {
   }
   if ((first_word & kHasNetworkTables) != 0) {
     ForEachNetworkTable(*this, read);
+  }
+  if (status.ok() && (first_word & kHasAddressLease) != 0) {
+    status = reader.Read(std::as_writable_bytes(std::span(&address_lease, 1)));
   }
   LOCKSTEP_RETURN_IF_ERROR(status);
   for (const auto& row : withdrawals.rows()) {

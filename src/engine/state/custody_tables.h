@@ -17,6 +17,7 @@
 #include "engine/memory/keyed_table.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "protocol/custody.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -116,8 +117,8 @@ class CustodyTables {
   // Takes all unused addresses out of the pools. With `held_ns`, ReturnHeldAddresses can bring them
   // back. Without it, they and the held ones are retired. Cost of both: linear in the addresses.
   void WithdrawUnusedAddresses(std::optional<std::int64_t> held_ns);
-  // Puts the addresses whose `held_ns` lies in this range back into their pools.
-  void ReturnHeldAddresses(std::int64_t from_ns, std::int64_t to_ns);
+  // Puts the addresses with a later `held_ns` back into their pools, and retires the other held ones.
+  void ReturnHeldAddresses(std::int64_t after_ns);
   // Call once, when rules 9 begin. Cost: linear in the number of addresses.
   void MergeSpellings();
 
@@ -158,8 +159,9 @@ class CustodyTables {
   [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t max_accounts);
 
   std::uint64_t last_payment_id = 0;
-  KeyedTable<NetworkTerms, 1> terms;                // NetworkKey(asset)
-  KeyedTable<AddressPool, 1> pools;                 // NetworkKey(0)
+  AddressLease address_lease;         // snapshots and digests omit it while it has no claimant
+  KeyedTable<NetworkTerms, 1> terms;  // NetworkKey(asset)
+  KeyedTable<AddressPool, 1> pools;   // NetworkKey(0)
   KeyedTable<DepositAddress, 4> deposit_addresses;  // NetworkKey(number)
   KeyedTable<std::uint64_t, 8> address_numbers;     // AddressKey, and NetworkKey(account)
   KeyedTable<ListedAddress, 4> allowlists;          // account, place

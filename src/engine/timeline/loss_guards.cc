@@ -7,7 +7,6 @@
 #include "base/time_units.h"
 #include "engine/state/timeline_tables.h"
 #include "lockstep_sbe/PaymentState.h"
-#include "protocol/rules.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "protocol/timeline/timeline.h"
 
@@ -118,18 +117,30 @@ GuardedParts GuardStart(EngineState& state) {
   }
   const GuardedParts guarded{.custody = HasCustody(state)};
   if (guarded.custody && HasGuard(ContinuityGuard::kStartAddresses)) {
-    state.custody->WithdrawUnusedAddresses(state.rules() >= kRulesOfHeldAddresses
-                                               ? std::optional(state.clock.previous_ns)
-                                               : std::nullopt);
+    AddressLease& lease = state.custody->address_lease;
+    const bool holds = state.clock.now_ns < lease.until_ns;
+    lease.held_ns = holds ? state.clock.now_ns : 0;
+    state.custody->WithdrawUnusedAddresses(holds ? std::optional(lease.held_ns) : std::nullopt);
   }
   return guarded;
 }
 
-GuardedParts ConfirmStart(EngineState& state, std::int64_t seen_ns) {
-  const GuardedParts guarded{.custody = HasCustody(state)};
-  if (guarded.custody && seen_ns < state.clock.now_ns) {
-    state.custody->ReturnHeldAddresses(seen_ns, seen_ns + kMaxUnseenNs);
+GuardedParts LeaseAddresses(EngineState& state, std::uint64_t claimant, std::int64_t seen_ns) {
+  if (!HasCustody(state) || claimant == 0) {
+    return {};
   }
+  AddressLease& lease = state.custody->address_lease;
+  const bool is_holder = claimant == lease.claimant;
+  if (!is_holder && state.clock.now_ns < lease.until_ns) {
+    return {};
+  }
+  const GuardedParts guarded{.custody = lease.held_ns != 0};
+  if (guarded.custody) {
+    state.custody->ReturnHeldAddresses(is_holder ? seen_ns : INT64_MAX);
+  }
+  lease = {.claimant = claimant,
+           .until_ns = state.clock.now_ns + AddressLease::kLengthNs,
+           .assigned_position = is_holder ? lease.assigned_position : 0};
   return guarded;
 }
 

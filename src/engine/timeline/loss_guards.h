@@ -21,11 +21,12 @@ GuardedParts GuardLostTail(EngineState& state);
 void JumpIds(EngineState& state);
 
 // The part of both guards that stops nothing, for a start that has probably lost no entry: moves the
-// ids and holds the unused deposit addresses back. Writes no event.
+// ids and withdraws the unused deposit addresses: it holds them back under an AddressLease, and
+// retires them otherwise. Writes no event.
 GuardedParts GuardStart(EngineState& state);
 
-// A witness has seen the log up to this time, and nothing later. Returns the addresses of a start
-// that directly follows it to their pools. Writes no event.
-GuardedParts ConfirmStart(EngineState& state, std::int64_t seen_ns);
+// A connector has seen the log up to this time, and nothing later. Grants or extends its
+// AddressLease, unless another holds it, and returns the addresses of later starts. Writes no event.
+GuardedParts LeaseAddresses(EngineState& state, std::uint64_t claimant, std::int64_t seen_ns);
 
 }  // namespace lockstep

@@ -200,7 +200,7 @@ void TimelineCommands::Run(const TimelineRequest& step) {
 RejectReason TimelineCommands::Proceed(const TimelineRequest& step) {
   TimelineState& timeline = state_.timeline->current;
   if (step.options == kTimelineAfterStart && state_.rules() >= kRulesOfHeldAddresses) {
-    if (ConfirmStart(state_, static_cast<std::int64_t>(step.number)).custody) {
+    if (LeaseAddresses(state_, step.expected, static_cast<std::int64_t>(step.number)).custody) {
       ReportTerms();
     }
     return RejectReason::NONE;

@@ -79,8 +79,8 @@ class BinanceGateway {
     CustomerShares* shares = nullptr;  // null: customers have no limits
     // Whether an operator has signed the request, which then passes its address's limits.
     std::function<bool(const HttpRequest&)> is_operator = nullptr;
-    // Whether the witnesses have seen the log up to a position. Null: there are none.
-    std::function<bool(std::int64_t position)> is_witnessed = nullptr;
+    // TimelineKeeper::IsWitnessed. Null: no deposit address waits for a connector.
+    std::function<bool(std::int64_t position, std::int64_t wall_ns)> is_witnessed = nullptr;
   };
 
   BinanceGateway(const BinanceGatewayConfig& config, const Dependencies& surroundings);

@@ -13,7 +13,7 @@
 namespace lockstep {
 
 inline constexpr std::string_view kPointHeader = "X-Lockstep-Point";
-// "true": the witness has got this point while it ran, so it has never seen a later one.
+// The claimant of a connector that has got its point while it ran, so it has never seen a later one.
 inline constexpr std::string_view kWatchingHeader = "X-Lockstep-Watching";
 inline constexpr std::string_view kTimelineHeader = "X-Lockstep-Timeline";
 inline constexpr std::string_view kPassHeader = "X-Lockstep-Pass";  // see auth/key_hold.h

@@ -54,11 +54,7 @@ inline constexpr std::uint8_t kTimelineWitnesses = kTimelineCoordinator | kTimel
 inline constexpr std::uint8_t kTimelineRevocations = 128;
 inline constexpr std::uint8_t kTimelineWaits = kTimelineWitnesses | kTimelineRevocations;
 
-// A witness that had stopped looking this long before the log's end knows nothing about what came
-// after that end.
-inline constexpr std::int64_t kMaxUnseenNs = 5 * kNsPerSecond;
-
-// Snapshots store the next three records byte for byte.
+// Snapshots store the next two records byte for byte.
 struct TimelineState {
   std::uint64_t id = 0;         // 0: the log has lost nothing
   std::int64_t lost_after = 0;  // a log position
@@ -99,10 +95,22 @@ struct LogRun {
   std::int64_t position = 0;  // of the entry before its first one
 };
 
+// While the lease lasts, a customer sees a new deposit address only once the holder knows of it. So
+// the holder can tell whether a start has lost one. Snapshots store this record byte for byte.
+struct AddressLease {
+  static constexpr std::int64_t kLengthNs = 600 * kNsPerSecond;
+
+  std::uint64_t claimant = 0;  // of the custody connector that holds it; 0: there never was a lease
+  std::int64_t until_ns = 0;
+  std::int64_t assigned_position = 0;  // of the last assignment under this holder
+  std::int64_t held_ns = 0;            // the last start, until the holder calls; otherwise 0
+};
+
 struct TimelineView {
   static constexpr std::size_t kMaxRuns = 256;
 
   TimelineState state;
+  AddressLease address_lease{};
   std::uint64_t dropped_runs = 0;
   std::uint64_t run_count = 0;
   std::array<LogRun, kMaxRuns> run_slots{};

@@ -118,14 +118,9 @@ void OperatorCalls::Call(const std::string& cluster, HttpMethod method, std::str
   AddSignedRoute(parameters, method, path);
   const ClusterRecord* const record = records_.Find(cluster);
   const bool has_point = record != nullptr && !record->point.empty();
-  auto request = std::make_shared<RelayedRequest>(
-      *SignedByOperator(*key, hold_, method, path, parameters.text()));
-  // A point from the store may be old, or may have gone back together with the cluster.
-  if (has_point && record->point == watched_points_[cluster]) {
-    request->headers.emplace_back(kWatchingHeader, "true");
-  }
   calls_.Send(
-      cluster, ClusterCalls::Recipient::kLeader, std::move(request),
+      cluster, ClusterCalls::Recipient::kLeader,
+      SignedByOperator(*key, hold_, method, path, parameters.text()),
       [this, cluster, method, without_route = std::move(without_route), done](HttpResult response) {
         if (MayNotKnowSignedRoute(response.status, response.body)) {
           calls_.Send(cluster, ClusterCalls::Recipient::kLeader, without_route, done);
@@ -156,7 +151,7 @@ void OperatorCalls::Witness(const std::string& cluster, HttpMethod method,
   if (ClusterRecord* const record = records_.Find(cluster)) {
     const LogPoint last = LogPoint::Parse(record->point).value_or(LogPoint());
     if (point->run != last.run || point->position > last.position) {
-      watched_points_[cluster] = record->point = point->ToText();
+      record->point = point->ToText();
     }
     // If the store is in this cluster's log, saving every point would itself make new ones.
     if (point->run != last.run || method != HttpMethod::kGet) {

@@ -66,8 +66,7 @@ class OperatorCalls {
   ClusterRecords& records_;
   const Key key_;
   const KeyHold* const hold_;
-  std::map<std::string, Clearance> clearances_;        // by cluster
-  std::map<std::string, std::string> watched_points_;  // likewise: the last one from a response
+  std::map<std::string, Clearance> clearances_;  // by cluster
 };
 
 }  // namespace lockstep

@@ -31,7 +31,6 @@
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/timeline/continuity_guards.h"
-#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 namespace {
@@ -104,7 +103,7 @@ void CapitalEndpoints::Submit(const ApiCall& call, const CommandBytes& command) 
   });
 }
 
-// A witness that had not seen an assignment would confirm a start that has lost it.
+// A connector that had not seen an assignment would confirm a start that has lost it.
 class CapitalEndpoints::AddressReply final : public ApiReply,
                                              public std::enable_shared_from_this<AddressReply> {
  public:
@@ -112,17 +111,25 @@ class CapitalEndpoints::AddressReply final : public ApiReply,
       : owner_(owner), client_(std::move(client)) {}
 
   void Send(ApiResponse response) override {
-    const int tries =
-        response.status == kHttpOk ? std::chrono::nanoseconds(kMaxUnseenNs) / kPause : 0;
-    SendWhenWitnessed(owner_.state_.PositionToRead(), std::move(response), tries);
+    if (response.status != kHttpOk) {
+      return client_->Send(std::move(response));
+    }
+    SendWhenWitnessed(owner_.state_.PositionToRead(), std::move(response), kMaxWait / kPause);
   }
 
  private:
   static constexpr std::chrono::milliseconds kPause{20};
+  static constexpr std::chrono::seconds kMaxWait{5};
 
-  void SendWhenWitnessed(std::int64_t position, ApiResponse response, int tries_left) const {
-    if (tries_left == 0 || owner_.is_witnessed_(position)) {
+  void SendWhenWitnessed(std::int64_t position, ApiResponse response,
+                         std::int64_t tries_left) const {
+    if (owner_.is_witnessed_(position, owner_.state_.clock.WallNs())) {
       return client_->Send(std::move(response));
+    }
+    if (tries_left == 0) {
+      ApiError error = MakeError(ErrorKind::kBusy);
+      error.message = "The custody system has not confirmed this address yet. Try again later.";
+      return client_->Send(ErrorResponse(error));
     }
     owner_.loop_.After(kPause, [self = shared_from_this(), position, response, tries_left] {
       self->SendWhenWitnessed(position, response, tries_left - 1);

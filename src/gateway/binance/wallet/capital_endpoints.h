@@ -15,7 +15,7 @@ namespace lockstep {
 
 class CapitalEndpoints : public EndpointGroup {
  public:
-  using IsWitnessed = std::function<bool(std::int64_t position)>;
+  using IsWitnessed = std::function<bool(std::int64_t position, std::int64_t wall_ns)>;
 
   CapitalEndpoints(const EndpointContext& context, const KeyStore& keys, ClusterMembership* cluster,
                    IoThread& loop, IsWitnessed is_witnessed)
@@ -26,7 +26,7 @@ class CapitalEndpoints : public EndpointGroup {
         is_witnessed_(std::move(is_witnessed)) {}
 
   // The first request on a network assigns the address. Each response waits for the second site,
-  // and for the witnesses that could confirm a later start.
+  // and for the connector that holds the AddressLease.
   void ShowDepositAddress(const ApiCall& original, ParameterReader& reader);
   void Withdraw(const ApiCall& call, ParameterReader& reader);
   void Cancel(const ApiCall& call, ParameterReader& reader);
