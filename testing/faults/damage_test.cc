@@ -16,6 +16,7 @@
 #include <string_view>
 
 #include "sequencer/aeron/recording/recording_reader.h"
+#include "testing/faults/failing_calls.h"
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
 #include "testing/support/directories.h"
@@ -102,6 +103,18 @@ TEST_F(DamageTest, RecoversFromAFlippedBitInTheTimeOfAnEntry) {
   file.seekp(static_cast<std::streamoff>(at) + 1).put(static_cast<char>(bytes[at + 1] ^ 2)).flush();
   ASSERT_NO_FATAL_FAILURE(Rejoin());
   AwaitLine("has a wrong check byte");
+  StopAndCompare();
+}
+
+TEST_F(DamageTest, RecoversFromALogThatCannotBeRead) {
+  StartTraders(25);
+  const auto log = KillAndFind("archive/0-0.rec").value_or("");
+  ASSERT_TRUE(calls().Begin(FailingCalls::kReads, log).ok());
+  Start(kNode);
+  AwaitLine("0-0.rec: pread: Input/output error");
+  calls().End();  // the copy gets other sectors
+  AwaitCompleteLogs();
+  AwaitLine("heal: this node now has the data of member");
   StopAndCompare();
 }
 

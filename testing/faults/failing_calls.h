@@ -1,4 +1,4 @@
-// Makes the writes or syncs of some files fail with EIO, in every process that starts while this
+// Makes the reads, writes or syncs of some files fail with EIO, in every process that starts while this
 // object exists (testing/support/failing_disk.c).
 //
 // Threads: no other thread may use the environment during the constructor or the destructor.
@@ -12,6 +12,7 @@ namespace lockstep::testing_system {
 
 class FailingCalls {
  public:
+  static constexpr char kReads[] = "reads";
   static constexpr char kWrites[] = "writes";
   static constexpr char kSyncs[] = "syncs";
   static constexpr char kBoth[] = "writes and syncs";

@@ -66,6 +66,7 @@ class FaultTest : public OperationsTest {
   std::chrono::milliseconds AwaitTrading(std::uint64_t commands = 20);
   // Call this after StopAndCompare: the standby must reach the cluster's digest and trade history.
   void CompareStandby();
+  const FailingCalls& calls() { return *calls_; }
 
  private:
   std::unique_ptr<FailingCalls> calls_;

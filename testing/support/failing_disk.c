@@ -1,7 +1,7 @@
-// Preload this library to make the writes or syncs of some files fail with EIO.
+// Preload this library to make the reads, writes or syncs of some files fail with EIO.
 //
 // LOCKSTEP_TEST_DISK_FAULT is a path. While a symbolic link exists there, its text selects the calls
-// and the files: `writes:PATTERN`, `syncs:PATTERN` or `writes and syncs:PATTERN`, with a shell pattern
+// and the files: `CALLS:PATTERN`, such as `writes and syncs:*.rec`, with a shell pattern
 // for the whole path. Each failure adds a byte to the file whose path ends in `.count` instead.
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
@@ -41,6 +41,10 @@ static int Fails(const char* calls, int fd) {
   close(count);
   errno = EIO;
   return 1;
+}
+
+ssize_t pread(int fd, void* bytes, size_t size, off_t offset) {
+  return Fails("reads", fd) ? -1 : syscall(SYS_pread64, fd, bytes, size, offset);
 }
 
 ssize_t write(int fd, const void* bytes, size_t size) {

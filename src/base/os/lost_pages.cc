@@ -38,8 +38,11 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
         std::clamp<std::int64_t>(lseek(file, data, SEEK_HOLE), data + 1, offset + kCachePieceBytes);
   }
   const auto length = static_cast<std::size_t>(end - offset);
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto size,
-                            ReadAt(file, path, std::span(piece.cached).first(length), offset));
+  const auto read = ReadAt(file, path, std::span(piece.cached).first(length), offset);
+  if (!read) {
+    return {StatusCode::kCorruption, read.error().message()};
+  }
+  const std::size_t size = *read;
   const auto reads_the_same = [&](int from) {
     constexpr std::size_t kBlock = alignof(CachePiece);
     return pread(from, piece.other.data(), (size + kBlock - 1) / kBlock * kBlock, offset) >=

@@ -16,6 +16,7 @@ namespace lockstep {
 
 // Afterwards, all that can be read from the file is durable. A missing file is no error. kIoError:
 // the disk still fails, or has failed since the file's last sync; the next call tries again.
+// kCorruption: the file syncs but cannot be read, as with a bad sector.
 [[nodiscard]] Status RewriteLostPages(const std::string& path);
 
 // kIoError if the kernel has failed to write the file, and no sync has reported that yet. Starts no
