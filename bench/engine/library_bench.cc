@@ -1,6 +1,6 @@
 // A tape with one symbol through Lockstep::engine, like `bench engine --no-client-ids --no-band`.
 //
-//  library_bench FLOW [RUNS]
+//  library_bench FLOW [RUNS] [COMMANDS_IN_A_CALL]
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -49,23 +49,30 @@ void OpenMarket(engine::Engine& exchange) {
   }
 }
 
+engine::Command CommandOf(const lockstep::FlowRecord& record) {
+  using enum engine::Action;
+  return {.action = record.type == 4   ? kReplace
+                    : record.type == 3 ? kCancel
+                                       : kPlace,
+          .order = {.account = record.owner,
+                    .market = kMarket,
+                    .side = record.side == 1 ? engine::Side::kBuy : engine::Side::kSell,
+                    .price = record.price,
+                    .quantity = record.type == 4 ? 0 : record.quantity,
+                    .time_in_force = engine::TimeInForce{record.type}},
+          .order_id = record.order_id};
+}
+
 // Not inlined, so that callgrind can count its instructions. Returns the rejections.
 [[gnu::noinline]] long long SendFlow(engine::Engine& exchange,
-                                     std::span<const lockstep::FlowRecord> records) {
+                                     std::span<const engine::Command> commands,
+                                     std::size_t in_a_call) {
+  std::vector<engine::Result> results(in_a_call);
   long long rejects = 0;
-  for (const lockstep::FlowRecord& record : records) {
-    const engine::OrderRef order{record.owner, kMarket, record.order_id};
-    const engine::Result result =
-        record.type == 4 ? exchange.Replace(order, record.price)
-        : record.type == 3
-            ? exchange.Cancel(order)
-            : exchange.Place({.account = record.owner,
-                              .market = kMarket,
-                              .side = record.side == 1 ? engine::Side::kBuy : engine::Side::kSell,
-                              .price = record.price,
-                              .quantity = record.quantity,
-                              .time_in_force = engine::TimeInForce{record.type}});
-    rejects += result.ok() ? 0 : 1;
+  for (std::size_t first = 0; first < commands.size(); first += in_a_call) {
+    const std::size_t count = std::min(in_a_call, commands.size() - first);
+    LOCKSTEP_ASSERT(exchange.ExecuteAll(commands.subspan(first, count), results).ok());
+    rejects += std::ranges::count(std::span(results).first(count), false, &engine::Result::ok);
   }
   return rejects;
 }
@@ -78,17 +85,21 @@ int main(int count, char** arguments) {
     std::fprintf(stderr, "library_bench: %s\n", flow.error().message().c_str());
     return 1;
   }
-  const std::span<const lockstep::FlowRecord> records(flow->records);
+  std::vector<engine::Command> all(flow->records.size());  // as `bench engine` encodes them first
+  std::ranges::transform(flow->records, all.begin(), CommandOf);
+  const std::span<const engine::Command> records(all);
   const std::size_t commands = records.size() - flow->prefill;
   std::vector<double> rates(count > 2 ? std::max(lockstep::LeadingNumber(arguments[2], 1U), 1U)
                                       : 5);
+  const std::size_t in_a_call =
+      count > 3 ? std::max(lockstep::LeadingNumber(arguments[3], 1U), 1U) : 32;
   for (double& rate : rates) {
     TradeCounter counter;
     engine::Engine exchange(counter);
     OpenMarket(exchange);
-    long long rejects = SendFlow(exchange, records.first(flow->prefill));
+    long long rejects = SendFlow(exchange, records.first(flow->prefill), in_a_call);
     const auto start = std::chrono::steady_clock::now();
-    rejects += SendFlow(exchange, records.last(commands));
+    rejects += SendFlow(exchange, records.last(commands), in_a_call);
     const std::chrono::duration<double, std::micro> took = std::chrono::steady_clock::now() - start;
     rate = static_cast<double>(commands) / took.count();
     if (&rate == rates.data()) {
@@ -97,6 +108,6 @@ int main(int count, char** arguments) {
     }
   }
   std::ranges::sort(rates);
-  std::printf("  throughput  %.2f million calls a second (median of %zu runs)\n",
+  std::printf("  throughput  %.2f million commands a second (median of %zu runs)\n",
               rates[rates.size() / 2], rates.size());
 }

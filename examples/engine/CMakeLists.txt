@@ -10,7 +10,7 @@ else()
   find_package(Lockstep REQUIRED COMPONENTS engine)
 endif()
 
-foreach(example match replay)
+foreach(example match replay tape)
   add_executable(${example} ${example}.cc)
   target_link_libraries(${example} PRIVATE Lockstep::engine)
 endforeach()

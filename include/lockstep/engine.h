@@ -1,4 +1,4 @@
-// The exchange's matching engine, inside your own program: spot markets with balances and fees.
+// The exchange's matching engine, inside your own program: spot markets, with or without balances.
 // Link with Lockstep::engine. docs/library.md has an introduction, and docs/matching.md the rules.
 //
 // Units: all numbers are integers. A price counts 10^-price_decimals of the quote asset, a quantity
@@ -26,11 +26,18 @@ struct [[nodiscard]] Result {
   [[nodiscard]] bool ok() const { return error.empty(); }
 };
 
+enum class Wallets : std::uint8_t {
+  kInside,  // the engine keeps balances, and refuses an order that lacks funds
+  // You keep them, and book each Trade. Every account may trade without CreateAccount. Deposit and
+  // Withdraw get the error NO_BALANCES.
+  kOutside,
+};
+
 // The most that an engine holds. Memory is used only as needed. 0 leaves a value unchanged.
 struct Capacity {
   std::uint32_t accounts = 0;         // 262,144 at first
-  std::uint32_t assets = 0;           // 64
-  std::uint32_t markets = 0;          // 256
+  std::uint32_t assets = 0;           // 64; at most 16,384
+  std::uint32_t markets = 0;          // 256; at most 16,384
   std::uint32_t orders = 0;           // 2,097,152 open ones
   std::uint32_t account_markets = 0;  // 1,048,576 pairs of an account and a market that it has used
 };
@@ -48,7 +55,7 @@ struct Market {
   std::uint32_t quote = 0;
   int price_decimals = 0;
   int quantity_decimals = 0;
-  // Millionths of what a side receives; negative: a rebate.
+  // Millionths of what a side receives. Negative: a rebate, which comes out of the other side's fee.
   std::int32_t maker_fee_ppm = 0;
   std::int32_t taker_fee_ppm = 0;
   std::int64_t tick = 1;  // prices are multiples of it
@@ -56,7 +63,16 @@ struct Market {
 };
 
 enum class Side : std::uint8_t { kBuy = 1, kSell = 2 };
-enum class OrderType : std::uint8_t { kLimit = 1, kMarket = 2, kLimitMaker = 3 };
+// A stop order waits outside the book until a trade reaches its stop price, and needs an earlier trade.
+enum class OrderType : std::uint8_t {
+  kLimit = 1,
+  kMarket = 2,
+  kLimitMaker = 3,
+  kStopLoss = 4,  // a buy waits for a rise, a sell for a fall
+  kStopLossLimit = 5,
+  kTakeProfit = 6,  // a buy waits for a fall, a sell for a rise
+  kTakeProfitLimit = 7,
+};
 enum class TimeInForce : std::uint8_t {
   kGoodTillCancel = 1,
   kImmediateOrCancel = 2,
@@ -70,15 +86,31 @@ enum class SelfTradePrevention : std::uint8_t {
   kDecrement
 };
 
-struct Order {
+// The tag lets programs that were compiled with release 0.4's shorter Order keep their Place.
+struct [[gnu::abi_tag("v2")]] Order {
   std::uint64_t account = 0;
   std::uint32_t market = 0;
   Side side = Side::kBuy;
-  std::int64_t price = 0;  // 0 for kMarket
+  std::int64_t price = 0;  // 0 for kMarket, kStopLoss and kTakeProfit
   std::int64_t quantity = 0;
   OrderType type = OrderType::kLimit;
   TimeInForce time_in_force = TimeInForce::kGoodTillCancel;  // what remains of a kMarket expires
   SelfTradePrevention self_trade_prevention = SelfTradePrevention::kNone;
+  // Your own id, unique among the account's open orders in the market; 0: none.
+  std::uint64_t client_id = 0;
+  std::int64_t stop_price = 0;
+  std::int64_t display_quantity = 0;  // an iceberg shows this much at a time, in at most 100 parts
+  std::int64_t quote_amount = 0;      // a kMarket without a quantity spends or takes in this much
+};
+
+enum class Action : std::uint8_t { kPlace, kCancel, kReplace, kReduce };
+
+// What the Engine's method of that name does. The last three actions read only the order's account,
+// market, client id, price and quantity.
+struct Command {
+  Action action = Action::kPlace;
+  Order order = {};
+  std::uint64_t order_id = 0;  // of the order to change; 0: its client id names it
 };
 
 struct OrderRef {
@@ -106,6 +138,11 @@ struct OrderUpdate {
   std::int64_t quantity;
   std::int64_t open_quantity;
   std::int64_t executed_quantity;
+  std::uint64_t client_id = 0;
+  OrderType type = OrderType::kLimit;
+  std::int64_t stop_price = 0;
+  std::int64_t triggered_ns = 0;  // when a stop order has stopped waiting; until then 0
+  std::int64_t display_quantity = 0;
 };
 
 struct Trade {
@@ -113,7 +150,7 @@ struct Trade {
     std::uint64_t account;
     std::uint64_t order_id;
     std::int64_t quote;  // paid or received, before the fee
-    std::int64_t fee;    // in the asset that this side receives
+    std::int64_t fee;    // in the fee asset below; negative: a rebate
   };
 
   std::int64_t time_ns;
@@ -124,10 +161,16 @@ struct Trade {
   Side taker_side;
   Party buyer;
   Party seller;
+  // The asset that this side receives. For a rebate, the asset that it pays.
+  std::uint32_t buyer_fee_asset = 0;
+  std::uint32_t seller_fee_asset = 0;
+  std::uint64_t buyer_client_id = 0;
+  std::uint64_t seller_client_id = 0;
 };
 
 // Receives a call's events in order, after the whole call has taken effect and before it returns.
 // A method may read the engine; a change gets the error CALLED_FROM_LISTENER.
+// If a method throws, the call still delivers all other events, and then throws the first exception.
 class Listener {
  public:
   virtual ~Listener() = default;
@@ -137,7 +180,7 @@ class Listener {
 
 struct Level {
   std::int64_t price;
-  std::int64_t quantity;
+  std::int64_t quantity;  // without the hidden parts of icebergs
   std::uint32_t orders;
 };
 
@@ -150,6 +193,7 @@ class Engine {
  public:
   // `listener` must outlive the engine.
   explicit Engine(Listener& listener);
+  Engine(Listener& listener, Wallets wallets);
   ~Engine();
   Engine(const Engine&) = delete;
   Engine& operator=(const Engine&) = delete;
@@ -170,15 +214,22 @@ class Engine {
   Result Replace(const OrderRef& order, std::int64_t price, std::int64_t quantity = 0);
   // Sets a smaller total quantity. The order keeps its priority.
   Result Reduce(const OrderRef& order, std::int64_t quantity);
+  Result Execute(const Command& command);
+  // The same as one call for each command, but faster on a large book. The listener hears of up to 32
+  // commands at a time. Fails only if `results` is shorter than `commands` (TOO_FEW_RESULTS).
+  Result ExecuteAll(std::span<const Command> commands, std::span<Result> results);
 
   // The best prices first. An unknown market, account or asset reads as empty.
   [[nodiscard]] std::vector<Level> ReadBook(std::uint32_t market, Side side,
                                             std::size_t levels) const;
   [[nodiscard]] Balance ReadBalance(std::uint64_t account, std::uint32_t asset) const;
+  // The open orders by order id, including waiting stops. Account 0: those of all accounts.
+  [[nodiscard]] std::vector<OrderUpdate> ReadOrders(std::uint32_t market,
+                                                    std::uint64_t account = 0) const;
 
   // The whole state, including the time, with a checksum. Every later version can load it.
   [[nodiscard]] std::vector<std::byte> Save() const;
-  // Replaces the whole state, without events. Errors: DAMAGED_STATE, NEWER_STATE.
+  // Replaces the whole state, without events. Errors: DAMAGED_STATE, NEWER_STATE, OTHER_WALLETS.
   Result Load(std::span<const std::byte> state);
 
  private:

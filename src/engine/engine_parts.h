@@ -22,7 +22,7 @@ struct EngineParts {
   }
 
   EngineParts(const EngineLimits& engine_limits, EventSink& sink)
-      : arena(ArenaBytes(engine_limits), engine_limits.prefault),
+      : arena(ArenaBytes(engine_limits), engine_limits.prefault, engine_limits.uses_huge_pages),
         state(arena, engine_limits),
         requests(arena, state),
         events(sink, state.orders),

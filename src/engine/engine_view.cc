@@ -18,6 +18,7 @@ std::int64_t EngineView::log_position() const { return parts_.state.clock.log_po
 std::int64_t EngineView::time_ns() const { return parts_.state.clock.now_ns; }
 std::span<std::byte> EngineView::memory() const { return parts_.arena.bytes(); }
 
+std::uint32_t EngineView::order_count() const { return parts_.state.orders.count(); }
 std::uint32_t EngineView::account_count() const { return parts_.state.accounts.count(); }
 
 EngineView::AccountRow EngineView::AccountAt(std::uint32_t index) const {
@@ -117,6 +118,14 @@ void EngineView::WriteOrders(std::uint32_t symbol) const {
       return true;
     });
   }
+}
+
+void EngineView::WriteOrders(std::uint32_t symbol, std::uint64_t account) const {
+  const EngineState& state = parts_.state;
+  BeginEvents();
+  ForEachOfPair(state.orders,
+                state.orders.pairs.Find(state.accounts.Find(account), state.symbols.Find(symbol)),
+                [&](OrderSlot slot) { WriteOrder(slot); });
 }
 
 void EngineView::WriteFundPosition(std::uint32_t contract) const {

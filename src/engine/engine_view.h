@@ -49,6 +49,7 @@ class EngineView {
   // The mapping that holds the pools.
   [[nodiscard]] std::span<std::byte> memory() const;
 
+  [[nodiscard]] std::uint32_t order_count() const;
   [[nodiscard]] std::uint32_t account_count() const;
   // `index` counts from 0, in order of creation, which is the same on all replicas.
   [[nodiscard]] AccountRow AccountAt(std::uint32_t index) const;
@@ -69,6 +70,7 @@ class EngineView {
   // HoldingUpdate for each position. The orders of a symbol that is on another cluster are left out.
   void WriteAccountAt(std::uint32_t index) const;
   void WriteOrders(std::uint32_t symbol) const;
+  void WriteOrders(std::uint32_t symbol, std::uint64_t account) const;
   void WriteFundPosition(std::uint32_t contract) const;
 
  private:

@@ -1,9 +1,12 @@
 """examples/engine, built outside the checkout. With LOCKSTEP_FETCH_LIBRARY=1, FetchContent also compiles the library of the last commit."""
 
+import collections
+import gzip
 import itertools
 import os
 import pathlib
 import random
+import re
 import shutil
 import subprocess
 from decimal import Decimal
@@ -11,7 +14,7 @@ from decimal import Decimal
 import pytest
 from custody import NO_RATE_LIMITS
 from exchange import LOCKSTEP, ROOT, Exchange
-from rest import Rest
+from rest import Rest, now_ms
 
 FETCHES = os.environ.get("LOCKSTEP_FETCH_LIBRARY") == "1"
 UNIT = 10_000  # the example's assets have four decimals
@@ -22,6 +25,12 @@ def run(*command, **more):
     result = subprocess.run(command, capture_output=True, text=True, **more)
     assert result.returncode == 0, result.stdout + result.stderr
     return result.stdout
+
+
+def compile_program(source, include, program):
+    folder = pathlib.Path(LOCKSTEP).parent
+    run("c++", "-std=c++20", source, f"-I{include}", f"-L{folder}", "-llockstep-engine", f"-Wl,-rpath,{folder}", "-o", program)
+    return program
 
 
 def configure(folder, option):
@@ -46,7 +55,7 @@ def test_fetch_content_builds_only_the_engine(tmp_path):
         pytest.skip("this is not a git checkout")
     commands = run("ninja", "-C", configure(tmp_path, f"-DLOCKSTEP_GIT=file://{ROOT}"), "-t", "commands")
     outputs = {pathlib.Path(after).name for before, after in itertools.pairwise(commands.split()) if before == "-o" and not after.endswith(".o")}
-    assert outputs == {"match", "replay", "liblockstep-engine.so.0"}
+    assert outputs == {"match", "replay", "tape", "liblockstep-engine.so.0"}
 
 
 def test_two_orders_match_without_any_other_library(examples):
@@ -56,6 +65,13 @@ def test_two_orders_match_without_any_other_library(examples):
     symbols = [line[17:] for line in run("nm", "--dynamic", "--demangle", libraries["liblockstep-engine"][2]).splitlines()]
     assert all("lockstep::engine::" in symbol for symbol in symbols if "lockstep::" in symbol)
     assert not any(call in symbol for symbol in symbols for call in ("pthread_create", "socket", "clock_gettime", "now()"))
+
+
+def test_a_program_with_the_shorter_order_of_release_0_4_runs(tmp_path):
+    header, changes = re.subn(r'\[\[gnu::abi_tag\("v2"\)\]\] (Order \{.*?)  // Your own id.*?\};', r"\1};", (ROOT / "include/lockstep/engine.h").read_text(), flags=re.S)
+    (tmp_path / "lockstep").mkdir()
+    (tmp_path / "lockstep/engine.h").write_text(header)
+    assert changes == 1 and run(compile_program(ROOT / "examples/engine/match.cc", tmp_path, tmp_path / "match")) == "8 bought 20 from 7 at 1050\n"
 
 
 def recorded_day(rows):
@@ -118,3 +134,72 @@ def test_the_same_commands_give_the_servers_trades_and_balances(examples, tmp_pa
         exchange.stop()
     assert run(examples / "replay", input="\ufeff" + text.replace(",", ";").replace(".", ",").replace("\n", "\r\n;;;;;\r\n")) == printed
     assert "line 2" in subprocess.run([examples / "replay"], input="1,1,1,1,1,1\nnonsense\n", capture_output=True, text=True).stderr
+
+
+def test_a_real_tape_trades_without_balances(examples):
+    assert len((ROOT / "examples/engine/tape.cc").read_text().splitlines()) <= 60
+    tape = ROOT.parent / "shared/data/lobster/AAPL_2012-06-21_0930-1030_message_50.csv.gz"
+    if not tape.exists():
+        pytest.skip(f"{tape} is absent")
+    text = gzip.decompress(tape.read_bytes()).decode()
+    rows = [line.split(",") for line in text.splitlines()]
+    placed = {row[2] for row in rows if row[1] == "1"}
+    recorded = collections.Counter((row[2], row[3], row[4]) for row in rows if row[1] == "4" and row[2] in placed)
+    replayed = collections.Counter((max(buyer, seller, key=int), size, price)
+                                   for buyer, _, size, _, seller, _, price in map(str.split, run(examples / "tape", input=text).splitlines()))
+    # The file has only the best 50 levels, so it lacks some cancels.
+    assert (recorded & replayed).total() > 0.95 * recorded.total() > 1_000
+
+
+def random_orders(count):
+    chance = random.Random(3)
+    for number in range(1, count + 1):
+        side = chance.choice(["BUY", "SELL"])
+        kind = chance.choice(["LIMIT"] * 6 + ["MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT"])
+        has_price, has_amount = kind.endswith("LIMIT"), kind == "MARKET" and chance.random() < 0.7
+        yield {"newClientOrderId": number, "side": side, "type": kind, "price": has_price and 1_000 + chance.randint(-4, 12) * (-1 if side == "BUY" else 1),
+               "quantity": not has_amount and chance.randint(20, 90), "stopPrice": "_" in kind and chance.randint(994, 1_006),
+               "icebergQty": has_price and chance.random() < 0.3 and chance.randint(3, 19), "quoteOrderQty": has_amount and chance.randint(1, 90_000)}
+
+
+def command_of(order):
+    kind = "NONE LIMIT MARKET LIMIT_MAKER STOP_LOSS STOP_LOSS_LIMIT TAKE_PROFIT TAKE_PROFIT_LIMIT".split().index(order["type"])
+    side = f"Side::k{order['side'].title()}"
+    later = ", ".join(f"{order[name]:d}" for name in ("newClientOrderId", "stopPrice", "icebergQty", "quoteOrderQty"))
+    return f"{{{{}}, {{1, 1, {side}, {order['price']:d}, {order['quantity']:d}, OrderType{{{kind}}}, TimeInForce{{1}}, {{}}, {later}}}}}"
+
+
+def test_stops_icebergs_and_amounts_trade_as_on_a_server(tmp_path):
+    orders = list(random_orders(800))
+    (tmp_path / "orders.cc").write_text("""#include <lockstep/engine.h>
+        #include <cstdio>
+        using namespace lockstep::engine;
+        struct : Listener { void OnTrade(const Trade& t) override { std::printf("%ld %ld %d\\n", t.price, t.quantity, t.taker_side == Side::kSell); } } printer;
+        const Command commands[] = {COMMANDS};
+        int main() {
+          Engine engine(printer, Wallets::kOutside);
+          Result results[std::size(commands)];
+          return !(engine.CreateAsset({1, "STOCK", 0}).ok() && engine.CreateAsset({2, "USD", 0}).ok() && engine.CreateMarket({1, "STOCKUSD", 1, 2}).ok() &&
+                   engine.ExecuteAll(commands, results).ok());
+        }""".replace("COMMANDS", ",".join(map(command_of, orders))))
+    compile_program(tmp_path / "orders.cc", ROOT / "include", tmp_path / "orders")
+    (tmp_path / "exchange.toml").write_text(f"{NO_RATE_LIMITS}orders_per_10_seconds = 0\n")
+    exchange = Exchange("--config", str(tmp_path / "exchange.toml"))
+    try:
+        admin = LOCKSTEP, "admin", "--http", exchange.address, "--keys", exchange.data / "dev-keys.json"
+        for number, asset in enumerate(("STOCK", "USD"), 1):
+            run(*admin, "asset", "create", asset, "--scale", "0")
+            run(*admin, "deposit", "1", asset, str(10**10), "--source", "7", "--number", str(number))
+        run(*admin, "symbol", "create", "STOCKUSD", "--base", "STOCK", "--quote", "USD", "--tick-size", "1", "--step-size", "1",
+            *(f"--max-num-{kind}=0" for kind in ("orders", "algo-orders", "iceberg-orders")),
+            *(f"--{side}-multiplier-{way}=0" for side in ("bid", "ask") for way in ("up", "down")))
+        maker, refusals = Rest(exchange.address, exchange.keys["maker"]), collections.Counter()
+        for order in orders:
+            more = {"symbol": "STOCKUSD", "selfTradePreventionMode": "NONE", "timeInForce": order["price"] and "GTC", "timestamp": now_ms()}
+            refusals[maker.call("POST", "/api/v3/order", {name: value for name, value in (order | more).items() if value}, signed=True).json().get("msg")] += 1
+        trades = maker.call("GET", "/api/v3/historicalTrades", {"symbol": "STOCKUSD", "fromId": 0, "limit": 1_000}).json()
+    finally:
+        exchange.stop()
+    assert not any("Filter" in str(message) for message in refusals), refusals
+    assert run(tmp_path / "orders").splitlines() == [f"{Decimal(row['price']):.0f} {Decimal(row['qty']):.0f} {row['isBuyerMaker']:d}" for row in trades]
+    assert 300 < len(trades) < 1_000

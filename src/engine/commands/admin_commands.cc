@@ -394,7 +394,7 @@ RejectReason AdminCommands::SetPoolSizes(std::span<const std::byte> command) {
   PoolSizes sizes = state_.next_sizes().value_or(state_.sizes());
   for (std::size_t i = 0; i < kPools; ++i) {
     sizes[i] = requested[i] == 0 ? sizes[i] : requested[i];
-    if (sizes[i] > kLargestPools[i] || sizes[i] < used[i]) {
+    if (sizes[i] > state_.engine_limits().largest_pools[i] || sizes[i] < used[i]) {
       return RejectReason::INVALID_DEFINITION;
     }
   }

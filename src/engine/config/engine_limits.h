@@ -26,6 +26,10 @@ struct EngineLimits {
   std::uint64_t hash_seed = 0;
   // Commits all memory (MemoryWhenFull) at construction, so that no command takes a page fault.
   bool prefault = false;
+  // The next three are for the engine as a library. Huge pages cost 55 MiB before the first order.
+  bool uses_huge_pages = true;
+  bool shares_balances = false;  // see Ledger
+  PoolSizes largest_pools = kLargestPools;
   // The highest rules number that this engine knows. Only tests set it.
   std::uint32_t newest_rules = kNewestRules;
   // How many triggered orders one log entry may activate. Only tests set it, because all replicas

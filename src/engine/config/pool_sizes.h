@@ -31,6 +31,10 @@ inline constexpr std::array<const char*, kPools> kPoolNames = {
 inline constexpr PoolSizes kLargestPools = {1U << 24U, 4'096,     4'096,    1U << 26U,
                                             1U << 26U, 1U << 28U, 1U << 20U};
 
+// The engine as a library has no gateways, which limit a server's assets and symbols.
+inline constexpr PoolSizes kLargestLibraryPools = {1U << 24U, 16'384,    16'384,   1U << 26U,
+                                                   1U << 26U, 1U << 28U, 1U << 20U};
+
 constexpr std::uint32_t SizeOf(const PoolSizes& sizes, Pool pool) {
   return sizes[static_cast<std::size_t>(pool)];
 }

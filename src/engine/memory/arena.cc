@@ -7,14 +7,15 @@
 
 namespace lockstep {
 
-Arena::Arena(std::size_t bytes, bool prefault) : size_(bytes), prefault_(prefault) {
+Arena::Arena(std::size_t bytes, bool prefault, bool uses_huge_pages)
+    : size_(bytes), prefault_(prefault) {
   void* memory = mmap(nullptr, bytes, PROT_READ | PROT_WRITE,
                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   LOCKSTEP_ASSERT(memory != MAP_FAILED);
   memory_ = static_cast<std::byte*>(memory);
   // Huge pages spare the hash tables most TLB misses and shorten the fork for a snapshot. If the
   // system refuses them, the engine is merely slower.
-  madvise(memory_, size_, MADV_HUGEPAGE);
+  madvise(memory_, size_, uses_huge_pages ? MADV_HUGEPAGE : MADV_NOHUGEPAGE);
   Prefault();
 }
 

@@ -14,7 +14,7 @@ namespace lockstep {
 
 class Arena {
  public:
-  Arena(std::size_t bytes, bool prefault);
+  Arena(std::size_t bytes, bool prefault, bool uses_huge_pages = true);
   ~Arena();
   Arena(const Arena&) = delete;
   Arena& operator=(const Arena&) = delete;

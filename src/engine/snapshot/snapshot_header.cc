@@ -59,7 +59,7 @@ Status ReadSnapshotHeader(SnapshotReader& reader, std::uint32_t newest_rules,
   }
   const PoolSizes needed = header.NeededSizes();
   for (std::size_t i = 0; i < kPools; ++i) {
-    if (needed[i] > kLargestPools[i]) {
+    if (needed[i] > kLargestLibraryPools[i]) {
       return Corrupt("it needs larger pools than an engine can have");
     }
   }

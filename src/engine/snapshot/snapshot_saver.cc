@@ -86,7 +86,9 @@ bool SaveDefinitions(const EngineState& state, SnapshotWriter& writer) {
 // Visits the balances that are not zero.
 template <class Visitor>
 bool ForEachBalance(const EngineState& state, Visitor&& visitor) {
-  return ForEachSlot(state.accounts.slots(), [&](AccountSlot account) {
+  const std::uint32_t rows =
+      std::min(state.accounts.count(), state.ledger.is_shared() ? 1 : UINT32_MAX);
+  return ForEachSlot(SlotRange<AccountSlot>{rows}, [&](AccountSlot account) {
     return ForEachSlot(state.assets.slots(), [&](std::uint32_t asset) {
       const Balance& balance = state.ledger.Of(account, asset);
       return (balance.free | balance.locked) == 0 ||

@@ -41,17 +41,17 @@ class SpanReader final : public SnapshotReader {
 
 }  // namespace
 
-std::vector<std::byte> SaveState(const StateMachine& state) {
+std::vector<std::byte> SaveState(const StateMachine& state, bool shares_balances) {
   VectorWriter writer;
   static_cast<void>(state.WriteSnapshot(writer));
   const std::uint64_t digest = state.Digest();
   writer.Write(std::as_bytes(std::span(&digest, 1)));
-  const std::uint32_t checksum = Crc32c(writer.bytes);
+  const std::uint32_t checksum = shares_balances ? ~Crc32c(writer.bytes) : Crc32c(writer.bytes);
   writer.Write(std::as_bytes(std::span(&checksum, 1)));
   return std::move(writer.bytes);
 }
 
-Status LoadSavedState(std::span<const std::byte> bytes, StateMachine& state) {
+Status LoadSavedState(std::span<const std::byte> bytes, StateMachine& state, bool shares_balances) {
   std::uint64_t digest = 0;
   std::uint32_t checksum = 0;
   if (bytes.size() < sizeof(digest) + sizeof(checksum)) {
@@ -60,8 +60,10 @@ Status LoadSavedState(std::span<const std::byte> bytes, StateMachine& state) {
   SpanReader trailer(bytes.last(sizeof(digest) + sizeof(checksum)));
   LOCKSTEP_RETURN_IF_ERROR(trailer.Read(std::as_writable_bytes(std::span(&digest, 1))));
   LOCKSTEP_RETURN_IF_ERROR(trailer.Read(std::as_writable_bytes(std::span(&checksum, 1))));
-  if (Crc32c(bytes.first(bytes.size() - sizeof(checksum))) != checksum) {
-    return {StatusCode::kCorruption, "the state has a wrong checksum"};
+  checksum = shares_balances ? ~checksum : checksum;
+  if (const auto found = Crc32c(bytes.first(bytes.size() - sizeof(checksum))); found != checksum) {
+    return {found == ~checksum ? StatusCode::kInvalidArgument : StatusCode::kCorruption,
+            "the state has a wrong checksum"};
   }
   SpanReader reader(bytes);
   LOCKSTEP_RETURN_IF_ERROR(state.LoadSnapshot(reader));

@@ -1,5 +1,6 @@
 // What Engine::Save returns: the engine's part of a snapshot (docs/formats/snapshot.md), followed by
 // the state's digest as uint64 and the CRC32C of all bytes before it as uint32, both little-endian.
+// With shared balances, the checksum's bits are inverted, so that no other engine loads the state.
 #pragma once
 
 #include <cstddef>
@@ -11,8 +12,10 @@
 
 namespace lockstep {
 
-[[nodiscard]] std::vector<std::byte> SaveState(const StateMachine& state);
+[[nodiscard]] std::vector<std::byte> SaveState(const StateMachine& state, bool shares_balances);
 // After an error the state is undefined. kCorruption. kUnimplemented: a newer version has saved it.
-[[nodiscard]] Status LoadSavedState(std::span<const std::byte> bytes, StateMachine& state);
+// kInvalidArgument: it was saved with the other value of `shares_balances`.
+[[nodiscard]] Status LoadSavedState(std::span<const std::byte> bytes, StateMachine& state,
+                                    bool shares_balances);
 
 }  // namespace lockstep
