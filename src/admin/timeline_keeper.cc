@@ -32,6 +32,23 @@ TimelineState TimelineKeeper::state() const {
   return view_.state;
 }
 
+std::optional<LogBreak> TimelineKeeper::FindLoss(std::int64_t position,
+                                                 std::int64_t time_ns) const {
+  const std::scoped_lock lock(mutex_);
+  const auto has_lost_it = [&](const LogBreak& one) {
+    return one.position < position && one.before_ns < time_ns && time_ns < one.after_ns;
+  };
+  if (const auto* const found = std::ranges::find_if(view_.breaks, has_lost_it);
+      found != view_.breaks.end()) {
+    return *found;
+  }
+  // Older rules have no breaks, and only a witness begins a timeline later than its loss.
+  const TimelineState& last = view_.state;
+  const LogBreak whole{.position = last.lost_after, .after_ns = last.began_ns};
+  return last.cause != TimelineCause::kWitness && has_lost_it(whole) ? std::optional(whole)
+                                                                     : std::nullopt;
+}
+
 void TimelineKeeper::SetLoss(const LossNote& loss) {
   const std::scoped_lock lock(mutex_);
   loss_ = loss;

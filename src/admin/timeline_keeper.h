@@ -59,6 +59,8 @@ class TimelineKeeper final : public TimelineListener {
   // The engine's timeline listener.
   void OnState(const TimelineView& view) override;
   [[nodiscard]] TimelineState state() const;
+  // The break in which the log has lost the entry with this position and time, if it knows one.
+  [[nodiscard]] std::optional<LogBreak> FindLoss(std::int64_t position, std::int64_t time_ns) const;
 
   // Call before this node can lead.
   void SetLoss(const LossNote& loss);

@@ -145,7 +145,8 @@ void ExchangeProcess::MakeAdminGateway() {
                                                                 .audit = *audit_,
                                                                 .loop = first_trading_loop(),
                                                                 .driver = driver_,
-                                                                .sequencer = *sequencer_});
+                                                                .sequencer = *sequencer_,
+                                                                .timeline = timeline_.keeper()});
   visitor_routes_ = std::make_unique<VisitorRoutes>(
       config_, DemoFunds::Dependencies{.clock = log_clock_,
                                        .keys = keys_->store(),

@@ -148,5 +148,7 @@ inline constexpr std::uint32_t kRulesOfHeldAddresses = 10;
 inline constexpr std::uint32_t kRulesOfDroppedTerms = 10;
 // The time of a cluster's entry carries a check byte.
 inline constexpr std::uint32_t kRulesOfCheckedTimes = 10;
+// The state remembers where runs and timelines began, for readers of events.
+inline constexpr std::uint32_t kRulesOfLogBreaks = 10;
 
 }  // namespace lockstep

@@ -17,6 +17,7 @@ import pytest
 import requests
 from backup_store import Store, await_base, node_status
 from cluster import MEMBERS, TIMEOUT_S, Cluster
+from event_pages import definite_page, read_events, trade_ids
 from exchange import LOCKSTEP, issue_certificate, wait_until
 from rest import Rest
 from s3_server import BUCKET, FaultyProxy, S3Server
@@ -390,6 +391,24 @@ def test_a_cluster_whose_disks_were_rolled_back_does_not_continue_the_store(clus
     assert segments(store) == stored
 
 
+def leader_address(cluster):
+    return f"127.0.0.1:{cluster.http[cluster.await_leader()]}"
+
+
+def read_stream(cluster, cursor):
+    return read_events(leader_address(cluster), cluster.keys["admin"], cursor)
+
+
+def assert_fork(cluster, cursor, read):
+    """Only the last trade that was read is lost, and the stream goes on with a new one. Returns the fork's position."""
+    refusal = definite_page(leader_address(cluster), cluster.keys["admin"], cursor).json()
+    assert refusal["code"] == -9202
+    assert trade_ids(event for event in read if event["position"] > refusal["forkPosition"]) == trade_ids(read)[-1:]
+    events, _ = read_stream(cluster, refusal["cursor"])
+    assert events[0]["type"] == "stateBegin" and trade_ids(events) == [balances_and_trades(cluster)[1][-1]["id"]]
+    return refusal["forkPosition"]
+
+
 def test_a_restore_to_a_second_before_a_wrong_deposit(cluster, store, tmp_path):
     snapshot(cluster)
     with store.backup(cluster) as process:
@@ -408,6 +427,7 @@ def test_a_restore_to_a_second_before_a_wrong_deposit(cluster, store, tmp_path):
         cluster.kill(leader)
         store.await_log(cluster)
     assert balances_and_trades(cluster) != before
+    read, cursor = read_stream(cluster, "oldest")
 
     output = store.run("restore", "seed", "--at", moment)
     assert digest_in(output) == digest_in(lockstep("inspect", "--at", moment, "digest", cluster.data / f"node{leader}"))
@@ -415,6 +435,16 @@ def test_a_restore_to_a_second_before_a_wrong_deposit(cluster, store, tmp_path):
     assert balances_and_trades(cluster) == before
     trade(cluster)
     assert len(balances_and_trades(cluster)[1]) == len(before[1]) + 1
+    fork = assert_fork(cluster, cursor, read)
+
+    # A single backup. Its log begins after the first fork, which a reader must still learn.
+    assert cluster.run_command("backup", str(tmp_path / "single")) == 0
+    trade(cluster)
+    read_later, later = read_stream(cluster, "oldest")
+    restart(cluster, lambda member: lockstep("cluster", "restore", tmp_path / "single", "--replace", "--config", cluster.data / f"node{member}.toml"))
+    trade(cluster)
+    assert assert_fork(cluster, later, read_later) > fork
+    assert definite_page(leader_address(cluster), cluster.keys["admin"], cursor).json()["forkPosition"] == fork
 
     assert "needs a new store" in store.run("backup", "--config", cluster.data / "node0.toml", code=2)
     second = Store(tmp_path / "second", tmp_path)

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -231,6 +232,29 @@ TEST_F(TimelineKeeperTest, AnAddressWaitsForTheConnectorUntilItsLeaseEndsEvenAft
   next.keeper.OnWatching(7, next.Point(), kNowNs);
   next.Execute();
   EXPECT_TRUE(next.keeper.IsWitnessed(next.position(), kNowNs));
+}
+
+TEST_F(TimelineKeeperTest, EachLostEntryNamesItsOwnFork) {
+  first_.Execute("activate_rules rules=10 known_by_all=10");
+  Log kept = first_.log;
+  std::vector<std::array<std::int64_t, 3>> lost;  // position, time and fork
+  for (int loss = 0; loss < 3; ++loss) {
+    Replica doomed(kept, NextNumber());
+    const std::int64_t fork = doomed.position();
+    doomed.Lead();
+    doomed.Execute();
+    lost.push_back({doomed.position(), doomed.log.back().first, fork});
+    Replica restored(kept, NextNumber());
+    restored.Lead();
+    restored.Execute();
+    EXPECT_FALSE(restored.keeper.FindLoss(fork, kept.back().first));
+    EXPECT_FALSE(restored.keeper.FindLoss(restored.position(), restored.log.back().first));
+    for (const auto& [position, time_ns, its_fork] : lost) {
+      EXPECT_EQ(restored.keeper.FindLoss(position, time_ns).value_or(LogBreak()).position,
+                its_fork);
+    }
+    kept = restored.log;
+  }
 }
 
 TEST_F(TimelineKeeperTest, IdsJumpOnlyIfAllNodesHaveStarted) {

@@ -27,6 +27,8 @@ class TimelineTables {
   // Drops the oldest run if there is no room.
   void AddRun(const LogRun& run);
   [[nodiscard]] LogRun NewestRun() const;
+  // Replaces the oldest break if there is no room.
+  void AddBreak(const LogBreak& added);
 
   [[nodiscard]] std::uint64_t Digest() const;
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;
@@ -42,7 +44,8 @@ class TimelineTables {
 
  private:
   std::uint64_t total_runs_ = 0;
-  KeyedTable<LogRun, 1> runs_;  // the run's serial number, modulo kMaxRuns
+  KeyedTable<LogRun, 1> runs_;      // the run's serial number, modulo kMaxRuns
+  KeyedTable<LogBreak, 1> breaks_;  // a place; snapshots and digests omit an empty table
 };
 
 }  // namespace lockstep

@@ -7,6 +7,7 @@
 #include "base/time_units.h"
 #include "engine/state/timeline_tables.h"
 #include "lockstep_sbe/PaymentState.h"
+#include "protocol/rules.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "protocol/timeline/timeline.h"
 
@@ -106,6 +107,14 @@ GuardedParts GuardLostTail(EngineState& state) {
 void JumpIds(EngineState& state) {
   if (HasGuard(ContinuityGuard::kTimelineIds)) {
     RaiseIdFloor(state, 2);
+  }
+}
+
+void NoteBreak(EngineState& state, bool is_new_log) {
+  if (state.rules() >= kRulesOfLogBreaks) {
+    state.timeline->AddBreak({.position = is_new_log ? 0 : state.clock.previous_position,
+                              .before_ns = is_new_log ? 0 : state.clock.previous_ns,
+                              .after_ns = state.clock.now_ns});
   }
 }
 

@@ -20,6 +20,10 @@ GuardedParts GuardLostTail(EngineState& state);
 // Moves the ids of orders, trades and payments beyond any that may be lost.
 void JumpIds(EngineState& state);
 
+// Records a LogBreak before this entry. A new log needs some entries before its timeline, so that
+// break reaches back to its start.
+void NoteBreak(EngineState& state, bool is_new_log);
+
 // The part of both guards that stops nothing, for a start that has probably lost no entry: moves the
 // ids and withdraws the unused deposit addresses: it holds them back under an AddressLease, and
 // retires them otherwise. Writes no event.

@@ -167,6 +167,7 @@ void TimelineCommands::Begin(const TimelineRequest& step) {
   timeline.began_ns = state_.clock.now_ns;
   timeline.cause = step.cause;
   timeline.money_waits = 1;
+  NoteBreak(state_, step.cause == TimelineCause::kNewLog);
   if (GuardLostTail(state_).custody) {
     ReportTerms();
   }
@@ -182,6 +183,7 @@ void TimelineCommands::Run(const TimelineRequest& step) {
     return;
   }
   tables.AddRun({.id = step.number, .position = state_.clock.previous_position});
+  NoteBreak(state_, false);
   if ((step.options & kTimelineAfterStart) != 0 && GuardStart(state_).custody) {
     ReportTerms();
   }

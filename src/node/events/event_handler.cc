@@ -5,12 +5,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <fstream>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "admin/timeline_keeper.h"
 #include "base/os/machine_memory.h"
 #include "base/time_units.h"
 #include "gateway/api/api_call.h"
@@ -51,7 +53,8 @@ EventService::Options EventOptionsOf(const EventHandler::Dependencies& deps) {
           .cluster = deps.config.coordinator.cluster,
           .max_replays = deps.config.event_replays,
           .stall_ns = deps.config.members.empty() ? 0 : kStalledLogNs,
-          .has_memory = has_memory};
+          .has_memory = has_memory,
+          .find_loss = std::bind_front(&TimelineKeeper::FindLoss, &deps.timeline)};
 }
 
 void SendEventPage(HttpResponder& responder, EventPage page, bool is_json) {

@@ -24,6 +24,7 @@
 namespace lockstep {
 
 class EventService;
+class TimelineKeeper;
 
 class EventHandler final : public HttpHandler {
  public:
@@ -35,6 +36,7 @@ class EventHandler final : public HttpHandler {
     IoThread& loop;
     const StateMachineDriver& driver;
     const Sequencer& sequencer;
+    const TimelineKeeper& timeline;
   };
   explicit EventHandler(const Dependencies& deps);
   ~EventHandler() override;

@@ -95,6 +95,14 @@ struct LogRun {
   std::int64_t position = 0;  // of the entry before its first one
 };
 
+// Where a run or a timeline began. The log has no entry between the two times, so one that anybody
+// has seen with such a time is lost. Snapshots store this record byte for byte.
+struct LogBreak {
+  std::int64_t position = 0;  // of the entry before it
+  std::int64_t before_ns = 0;
+  std::int64_t after_ns = 0;
+};
+
 // While the lease lasts, a customer sees a new deposit address only once the holder knows of it. So
 // the holder can tell whether a start has lost one. Snapshots store this record byte for byte.
 struct AddressLease {
@@ -114,6 +122,7 @@ struct TimelineView {
   std::uint64_t dropped_runs = 0;
   std::uint64_t run_count = 0;
   std::array<LogRun, kMaxRuns> run_slots{};
+  std::array<LogBreak, kMaxRuns> breaks{};  // the last ones, in any order; the others are empty
 
   // Oldest first.
   [[nodiscard]] std::span<const LogRun> runs() const { return {run_slots.data(), run_count}; }

@@ -53,6 +53,7 @@ class EventReplay {
   [[nodiscard]] Result<bool> Advance();
 
   [[nodiscard]] std::int64_t position() const { return marks_.back().entry.position; }
+  [[nodiscard]] const EventCursor& target() const { return target_; }
   [[nodiscard]] bool is_at_end() const { return is_at_end_; }
   [[nodiscard]] const RetainedLog& log() const { return log_; }
 

@@ -123,7 +123,14 @@ std::optional<EventPage> EventService::Step(Reading& reading) {
   if (!reading.frames.empty()) {
     return PageOf(reading, false);
   }
-  if (replay.error().code() != StatusCode::kNotFound) {
+  // A break of older rules has no time before it, which the cursor of its state would need.
+  const bool is_too_old = replay.error().code() == StatusCode::kNotFound;
+  const LogMoment& last = reading.cursor->entry;
+  if (const auto loss = options_.find_loss(last.position, last.time_ns);
+      loss && (is_too_old || loss->before_ns != 0)) {
+    return Forked(*reading.cursor, {.position = loss->position, .time_ns = loss->before_ns});
+  }
+  if (!is_too_old) {
     return UnavailablePage(replay.error().message());
   }
   return Refuse(*reading.cursor,
@@ -142,15 +149,7 @@ std::optional<EventPage> EventService::Continue(Reading& reading, EventReplay& r
                   UnavailablePage("This cursor is from a newer timeline than this node's."));
   }
   if (place.finding == kForked) {
-    const EventCursor resume{.entry = place.fork,
-                             .cluster = ClusterTag(options_.cluster),
-                             .state_part = EventCursor::kFirstStatePart};
-    return Refuse(cursor, {.outcome = EventPage::Outcome::kForked,
-                           .text = fmt::format("The cluster has lost the events after {}. Undo "
-                                               "them, and go on from the state at the cursor {}.",
-                                               MomentText(place.fork), resume.Text()),
-                           .cursor = resume.Text(),
-                           .fork_position = place.fork.position});
+    return Forked(cursor, place.fork);
   }
   if (place.finding == kFound && !replay.Fill(cursor, reading.frames)) {
     return PageOf(reading, false);
@@ -212,7 +211,7 @@ Result<EventReplay*> EventService::ReplayFor(const EventCursor& cursor) {
     best->used_ns = clock_.MonotonicNs();
     return best->replay.get();
   }
-  LOCKSTEP_RETURN_IF_ERROR(MakeRoom());
+  LOCKSTEP_RETURN_IF_ERROR(MakeRoom(cursor));
   Result<std::unique_ptr<EventReplay>> opened =
       EventReplay::Open(options_.logs.front(), options_.engine_limits, cursor);
   if (!opened && opened.error().code() == StatusCode::kNotFound && options_.logs.size() > 1) {
@@ -225,18 +224,29 @@ Result<EventReplay*> EventService::ReplayFor(const EventCursor& cursor) {
   return replays_.back().replay.get();
 }
 
-Status EventService::MakeRoom() {
+Status EventService::MakeRoom(const EventCursor& cursor) {
   const auto has_room = [this] {
     return replays_.size() < options_.max_replays &&
            options_.has_memory(replays_.size(), replays_.size() + 1);
   };
+  // A cursor beyond the log has nothing to read here, so it comes last.
+  const std::int64_t end = options_.logs.front().end().position;
+  const auto progress = [end](const EventCursor& one) {
+    return one.entry.position > end ? 0 : one.entry.position;
+  };
+  const auto claim = [&, now_ns = clock_.MonotonicNs()](const Replay& one) -> std::int64_t {
+    const bool is_seeking = one.replay->position() < one.replay->target().entry.position;
+    return now_ns - one.used_ns >= kYieldAfterNs ? -1
+           : is_seeking                          ? progress(one.replay->target())
+                                                 : one.replay->position();
+  };
   while (!has_room() && !replays_.empty()) {
-    const auto oldest = std::ranges::min_element(replays_, {}, &Replay::used_ns);
-    if (clock_.MonotonicNs() - oldest->used_ns < kYieldAfterNs) {
+    const auto weakest = std::ranges::min_element(replays_, {}, claim);
+    if (claim(*weakest) >= progress(cursor)) {
       return {StatusCode::kUnavailable,
-              "This node's replays serve readers at other cursors: see [events] replays."};
+              "This node's replays serve readers that are further ahead: see [events] replays."};
     }
-    replays_.erase(oldest);
+    replays_.erase(weakest);
   }
   if (has_room()) {
     return Status::Ok();
@@ -282,6 +292,18 @@ EventPage EventService::PageOf(Reading& reading, bool is_caught_up) const {
                    reading.frames);
   return {.text = reading.request.is_json ? LinesOf(reading.frames) : std::move(reading.frames),
           .cursor = cursor.Text()};
+}
+
+EventPage EventService::Forked(const EventCursor& cursor, const LogMoment& fork) const {
+  const EventCursor resume{.entry = fork,
+                           .cluster = ClusterTag(options_.cluster),
+                           .state_part = EventCursor::kFirstStatePart};
+  return Refuse(cursor, {.outcome = EventPage::Outcome::kForked,
+                         .text = fmt::format("The cluster has lost the events after {}. Undo "
+                                             "them, and go on from the state at the cursor {}.",
+                                             MomentText(fork), resume.Text()),
+                         .cursor = resume.Text(),
+                         .fork_position = fork.position});
 }
 
 // Another cluster's cursor must not pass for a fork, which makes a reader undo events.

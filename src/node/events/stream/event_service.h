@@ -2,7 +2,8 @@
 //
 // All work runs on one background thread, which polls for new entries: the trading threads neither
 // wake it nor wait for it. Readers take turns, a slice of the log at a time. A reader that asks for
-// nothing holds no part of the log, and its replay is freed after a minute.
+// nothing holds no part of the log, and its replay is freed after a minute. If the replays do not
+// suffice, the readers that are nearest to the end of the log get them.
 // Threads: any.
 #pragma once
 
@@ -24,6 +25,7 @@
 #include "node/events/stream/event_cursor.h"
 #include "node/events/stream/event_replay.h"
 #include "node/events/stream/retained_log.h"
+#include "protocol/timeline/timeline.h"
 
 namespace lockstep {
 
@@ -47,6 +49,8 @@ class EventService {
     std::int64_t stall_ns = 0;
     // Whether memory suffices for `wanted` replays, of which `running` exist.
     std::function<bool(std::size_t running, std::size_t wanted)> has_memory;
+    // TimelineKeeper::FindLoss, for cursors that no replay reaches.
+    std::function<std::optional<LogBreak>(std::int64_t position, std::int64_t time_ns)> find_loss;
   };
   struct Request {
     std::string cursor;  // or "oldest" or "newest"
@@ -84,10 +88,11 @@ class EventService {
   [[nodiscard]] Result<EventCursor> Resolve(const std::string& cursor) const;
   // kNotFound: the cursor is too old. kUnavailable: there is no room for another replay.
   [[nodiscard]] Result<EventReplay*> ReplayFor(const EventCursor& cursor);
-  [[nodiscard]] Status MakeRoom();
+  [[nodiscard]] Status MakeRoom(const EventCursor& cursor);
   void FreeReplays();
   [[nodiscard]] bool IsStalled();
   [[nodiscard]] EventPage PageOf(Reading& reading, bool is_caught_up) const;
+  [[nodiscard]] EventPage Forked(const EventCursor& cursor, const LogMoment& fork) const;
   [[nodiscard]] EventPage Refuse(const EventCursor& cursor, EventPage refusal) const;
 
   const Options options_;

@@ -69,7 +69,8 @@ class EventServiceTest : public WrittenLogTest {
             .engine_limits = kSmallEngine,
             .cluster = "A",
             .max_replays = max_replays,
-            .has_memory = [this](std::size_t, std::size_t) { return has_memory_.load(); }},
+            .has_memory = [this](std::size_t, std::size_t) { return has_memory_.load(); },
+            .find_loss = [](std::int64_t, std::int64_t) { return std::nullopt; }},
         TestClock());
   }
   std::future<EventPage> Ask(const std::string& cursor, std::int64_t wait_ns = 0) {
@@ -203,6 +204,22 @@ TEST_F(EventServiceTest, ReadersShareAReplayWithinTheLimits) {
   has_memory_ = false;
   Restart();
   EXPECT_TRUE(Page(cursor).text.contains("too little memory"));
+}
+
+TEST_F(EventServiceTest, ALiveReaderTakesTheReplayOfOneThatCatchesUp) {
+  Sell(1);
+  const std::string early = ReadAll("oldest").cursor;
+  Log("new account=1 symbol=1 sell limit price=10 qty=1 ioc", 3'000);
+  const std::string live = ReadAll(early).cursor;
+  Restart(1);
+  EXPECT_EQ(Page(early).outcome, Outcome::kDone);
+  Sell(1);
+  EXPECT_EQ(Count(ReadAll(live), "order"), 1U);
+  EventCursor beyond = EventCursor::Parse(live).value_or(EventCursor());
+  beyond.entry = {.position = end_ + 800, .time_ns = INT64_MAX};
+  Restart(1);
+  EXPECT_EQ(Page(beyond.Text()).outcome, Outcome::kUnavailable);
+  EXPECT_EQ(Count(ReadAll(live), "order"), 1U);
 }
 
 }  // namespace
