@@ -8,15 +8,20 @@ import http.client
 import json
 import os
 import sys
+import tempfile
 import time
 import urllib.parse
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 import psycopg
 
 PATH = "/events/v1/stream"
 TOO_OLD, FORKED = -9201, -9202
+SPOOL_BYTES, STATEMENT_BYTES = 64 << 20, 1 << 20
+# Finds the primary among several hosts, and gives up on one that has gone silent. The connection string overrides these.
+CONNECTION: dict[str, Any] = {"target_session_attrs": "read-write", "connect_timeout": 10, "tcp_user_timeout": 30_000, "keepalives_idle": 10}
+TIMEOUTS = ["statement_timeout", "idle_in_transaction_session_timeout", "transaction_timeout"]
 Event = dict[str, Any]
 
 # For each type of event: the fields that identify its row, and the statement that stores a JSON array of such events.
@@ -99,7 +104,7 @@ def store(database: psycopg.Connection, cluster: str, lines: list[bytes]) -> Non
         event = json.loads(line)
         if event["type"] in TABLES:
             latest[event["type"]][tuple(event[field] for field in TABLES[event["type"]][0])] = line
-        elif event["type"] == "stateBegin":  # always a page's first event
+        elif event["type"] == "stateBegin":  # always the first event
             for statement in FORGET_STATE:
                 database.execute(statement, {"cluster": cluster})
     for kind, rows in latest.items():
@@ -107,27 +112,49 @@ def store(database: psycopg.Connection, cluster: str, lines: list[bytes]) -> Non
             database.execute(TABLES[kind][1], {"cluster": cluster, "rows": f"[{b','.join(rows.values()).decode()}]"})
 
 
-def copy_next(database: psycopg.Connection, stream: Stream, cluster: str, accepts_gap: bool) -> None:
-    """Commits the events up to the next complete page, so that queries never see half of a state or of a log entry."""
-    with database.transaction():
-        # The lock keeps a second copy of this program from storing the same page.
-        (cursor,), = database.execute("SELECT cursor FROM cursors WHERE cluster = %s FOR UPDATE", [cluster])
-        is_complete = False
-        while not is_complete:
-            lines, end = stream.read(cursor)
+def read_batch(stream: Stream, cursor: str, options: argparse.Namespace, spool: IO[bytes]) -> Event:
+    """Writes the events up to the next complete page or fork to `spool`, and returns that page's last line."""
+    while True:
+        lines, end = stream.read(cursor)
+        if end.get("code") == TOO_OLD and not options.accept_gap:
+            sys.exit(f"{end['msg']} To do that, add --accept-gap.")
+        if end.get("code", FORKED) not in (FORKED, TOO_OLD):
+            sys.exit(end["msg"])
+        if end.get("cluster", options.cluster) != options.cluster:
+            sys.exit(f"These nodes belong to the cluster {end['cluster']}, not to {options.cluster}.")
+        if "code" in end:  # a state follows, so the part of one that was read is useless
+            spool.truncate(spool.seek(0))
+        spool.writelines(line + b"\n" for line in lines)
+        if end.get("isComplete") or end.get("code") == FORKED:
+            return end
+        cursor = end["cursor"]
+
+
+def copy_next(database: psycopg.Connection, stream: Stream, options: argparse.Namespace, is_patient: bool) -> None:
+    """Queries never see half of a state or of a log entry, and no transaction is open while the exchange is slow."""
+    # After a failover, the cursor may have gone back together with the events.
+    (cursor,), = database.execute("SELECT cursor FROM cursors WHERE cluster = %s", [options.cluster])
+    with tempfile.SpooledTemporaryFile(SPOOL_BYTES) as spool:
+        end = read_batch(stream, cursor, options, spool)
+        spool.seek(0)
+        with database.transaction():
+            if is_patient:
+                database.execute("SELECT set_config(name, '0', true) FROM pg_settings WHERE name = ANY(%s)", [TIMEOUTS])
+            moved = database.execute("UPDATE cursors SET cursor = %s WHERE cluster = %s AND cursor = %s", [end["cursor"], options.cluster, cursor])
+            if moved.rowcount == 0:  # a second copy of this program has stored these events
+                return
             if end.get("code") == FORKED:
                 print(end["msg"], file=sys.stderr)
                 for statement in UNDO_LOST:
-                    database.execute(statement, {"cluster": cluster, "fork": end["forkPosition"]})
-            elif end.get("code") == TOO_OLD and not accepts_gap:
-                sys.exit(f"{end['msg']} To do that, add --accept-gap.")
-            elif end.get("code", TOO_OLD) != TOO_OLD:
-                sys.exit(end["msg"])
-            elif end.get("cluster", cluster) != cluster:
-                sys.exit(f"These nodes belong to the cluster {end['cluster']}, not to {cluster}.")
-            store(database, cluster, lines)
-            cursor, is_complete = end["cursor"], end.get("isComplete", False)
-        database.execute("UPDATE cursors SET cursor = %s WHERE cluster = %s", [cursor, cluster])
+                    database.execute(statement, {"cluster": options.cluster, "fork": end["forkPosition"]})
+            while lines := spool.readlines(STATEMENT_BYTES):
+                store(database, options.cluster, lines)
+
+
+def connect(options: argparse.Namespace) -> psycopg.Connection:
+    settings = CONNECTION | psycopg.conninfo.conninfo_to_dict(options.database)
+    # A pooler may give each transaction another session, which lacks the prepared statements.
+    return psycopg.connect(psycopg.conninfo.make_conninfo("", **settings), autocommit=True, prepare_threshold=None)
 
 
 def main() -> None:
@@ -140,17 +167,20 @@ def main() -> None:
     if not {"LOCKSTEP_API_KEY", "LOCKSTEP_API_SECRET"} <= os.environ.keys():
         parser.error("set LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET to a key with the role EVENTS")
     stream = Stream(options.nodes)
+    is_patient = False  # after an error, which may have been a timeout that the same events would meet again
     while True:
         try:
-            with psycopg.connect(options.database, autocommit=True) as database:
+            with connect(options) as database:
                 with database.transaction():
                     database.execute("SELECT pg_advisory_xact_lock(7100)")  # one program at a time creates the tables
                     database.execute(Path(__file__).with_name("schema.sql").read_bytes())
                 database.execute("INSERT INTO cursors VALUES (%s, 'oldest') ON CONFLICT DO NOTHING", [options.cluster])
                 while True:
-                    copy_next(database, stream, options.cluster, options.accept_gap)
-        except psycopg.OperationalError as error:
+                    copy_next(database, stream, options, is_patient)
+                    is_patient = False
+        except (psycopg.OperationalError, psycopg.InternalError) as error:  # the second has "read-only" and some timeouts
             print(f"PostgreSQL: {error}", file=sys.stderr)
+            is_patient = True
             time.sleep(1)
 
 

@@ -26,7 +26,8 @@ def find_programs():
 
 
 class Postgres:
-    def __init__(self):
+    def __init__(self, primary=None):
+        """With `primary`, this is a standby that has a copy of its data, and gets nothing more."""
         self.programs = find_programs()
         self.directory = tempfile.TemporaryDirectory(prefix="lockstep-postgres-")
         self.data = pathlib.Path(self.directory.name)
@@ -36,9 +37,21 @@ class Postgres:
         self.port = free_ports(1)
         self.url = f"postgresql://test@127.0.0.1:{self.port}/postgres"
         self.followers = {}
-        subprocess.run([self.programs / "initdb", "--no-sync", "--auth=trust", "--username=test", "--locale=C", "--encoding=UTF8", "db"],
-                       cwd=self.data, check=True, capture_output=True, **self.user)
+        if primary:
+            self.run("pg_basebackup", "--no-sync", "--checkpoint=fast", "--dbname", primary.url, "--pgdata", "db")
+            (self.data / "db/standby.signal").touch()
+        else:
+            self.run("initdb", "--no-sync", "--auth=trust", "--username=test", "--locale=C", "--encoding=UTF8", "db")
         self.start()
+
+    def run(self, program, *arguments):
+        subprocess.run([self.programs / program, *arguments], cwd=self.data, check=True, capture_output=True, **self.user)
+
+    def configure(self, **settings):
+        with psycopg.connect(self.url, autocommit=True) as database:
+            for name, value in settings.items():
+                database.execute(f"ALTER SYSTEM SET {name} = '{value}'")
+            database.execute("SELECT pg_reload_conf()")
 
     def start(self):
         with open(self.data / "postgres.log", "ab") as log:

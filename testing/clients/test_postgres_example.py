@@ -9,6 +9,7 @@ import subprocess
 import time
 from decimal import Decimal
 
+import psycopg
 import pytest
 from clusters import Clusters
 from custody import NO_RATE_LIMITS
@@ -114,6 +115,36 @@ def test_each_trade_arrives_once_while_everything_is_killed_and_a_symbol_migrate
             flow.process.kill()
         print(clusters.tail())
         clusters.stop()
+
+
+def test_each_trade_arrives_once_through_timeouts_and_a_failover(database):
+    exchange, made, standby = Exchange(), [], None
+
+    def await_trade(server):
+        made.append(trade(exchange.address, exchange.keys))
+        wait_until(lambda: follower.poll() is not None or server.rows("SELECT trade_id FROM trades ORDER BY 1") == [(number,) for number in made])
+        assert follower.poll() is None, database.tail()
+
+    try:
+        follower = database.follow("A", [exchange.address], exchange.keys["admin"])
+        await_trade(database)
+        standby = Postgres(database)
+        follower = database.follow("A", [exchange.address], exchange.keys["admin"], "--database",
+                                   f"postgresql://test@127.0.0.1:{standby.port},127.0.0.1:{database.port}/postgres")
+        with psycopg.connect(database.url) as session:
+            session.execute("CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(1); RETURN NEW; END'")
+            session.execute("CREATE TRIGGER slow BEFORE INSERT ON trades FOR EACH ROW EXECUTE FUNCTION slow()")
+        database.configure(statement_timeout="900ms", idle_in_transaction_session_timeout="500ms", idle_session_timeout="5s")
+        await_trade(database)
+        assert "statement timeout" in database.tail()
+        database.configure(default_transaction_read_only="on")
+        wait_until(lambda: "read-only" in (database.data / "follow-A.log").read_text())
+        standby.run("pg_ctl", "promote", "--pgdata", "db")
+        await_trade(standby)
+    finally:
+        exchange.stop()
+        if standby:
+            standby.stop()
 
 
 def restart(exchange, change_data=lambda: None):
