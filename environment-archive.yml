@@ -17,6 +17,7 @@ dependencies:
   - libboost-devel =1.91
   - libcurl >=7.88
   - libsodium
+  - libxcrypt
   - libsqlite
   - openssl >=3,<4
   - prometheus-cpp =1.3

@@ -27,6 +27,7 @@ dependencies:
   - libboost-devel >=1.81  # only its headers are used, but CMake needs its package file
   - libcurl >=7.88
   - libsodium
+  - libxcrypt
   - libsqlite
   - openssl >=3
   - prometheus-cpp

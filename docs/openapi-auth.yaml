@@ -411,7 +411,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     post:
       operationId: importUsers
-      summary: Create the users that do not exist, without passwords. It is safe to repeat. Needs ADMIN
+      summary: Create the users that do not exist. It is safe to repeat. Needs ADMIN
       description: The parameters may also be a form-encoded body. After an error, some of the users may exist
       security:
         - token: []
@@ -423,10 +423,12 @@ paths:
           required: true
           description: >-
             Up to 1,000 entries `name:hash`, separated by commas. The hash is the first 32 hexadecimal digits of BLAKE2b-256 over `name:code`,
-            in lower case and without the code's dashes. A code has 16 random characters of base32
+            in lower case and without the code's dashes. A code has 16 random characters of base32.
+            An entry may go on with `:passwordHash:secret` (import.md), and has no code's hash if it has a password's.
+            The secret is an authenticator's in hexadecimal, or `lost`. Names and password hashes are percent-encoded once more
           schema: {type: string}
         - {name: codeDays, in: query, required: true, schema: {type: integer, minimum: 1, maximum: 365}}
-        - {name: newCodes, in: query, description: Also replace the codes of this import's users that await one, schema: {type: boolean}}
+        - {name: newCodes, in: query, description: Also replace the codes of this import's users that await one; or give them a login, schema: {type: boolean}}
       responses:
         '200': {$ref: '#/components/responses/ImportUsers'}
         '400': {$ref: '#/components/responses/Refused'}
@@ -610,7 +612,7 @@ components:
     token: {type: http, scheme: bearer, bearerFormat: JWT}
     signedRequest: {type: apiKey, in: header, name: X-MBX-APIKEY, description: 'With timestamp and signature, as in the admin API'}
   schemas:
-    Name: {type: string, minLength: 3, maxLength: 64, pattern: '^[A-Za-z0-9._+@-]+$'}
+    Name: {type: string, minLength: 3, maxLength: 254, description: 'An e-mail address, or up to 64 letters, digits and ._+@-'}
     Password: {type: string, minLength: 12, maxLength: 1024}
     KeyPassword:
       type: string
@@ -711,6 +713,7 @@ components:
                     awaitsCode: {type: boolean, description: 'Imported, and has neither a password nor a code from support'}
                     codeId: {type: string, description: The first 8 digits of the valid code's hash; empty if there is none}
                     codeExpiresAt: {$ref: '#/components/schemas/Time'}
+                    loginId: {type: string, description: A fingerprint of the imported password and authenticator; empty if neither was}
     Done:
       description: Success
       content:

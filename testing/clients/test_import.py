@@ -1,5 +1,7 @@
 """`lockstep admin import`, one-time codes and support's resets, on a standalone exchange with an embedded Auth service."""
 
+import csv
+import io
 import os
 import subprocess
 from decimal import Decimal
@@ -81,6 +83,65 @@ def test_a_dry_run_reports_every_error_with_its_line_and_an_import_with_errors_c
     assert (venue.admin("audit", "show"), venue.manage("log")) == before and not (tmp_path / "codes.csv").exists()
     too_many = Customers(2000, ["BTC", "ETH"], "ETH").write(tmp_path)
     assert "adds 2000 accounts" in venue.admin("import", *too_many, "--dry-run", code=2)
+
+
+OLD_PASSWORD = "pässword 1"
+BCRYPT = "$2a$04$rwrsudroYNW2GjJYQmptfuvlOdIkMiKh8mxwThJYGlm.igLLEcGA."
+ARGON2 = "argon2$argon2id$v=19$m=1024,t=2,p=8$c095emUyRmNyRFcxRTQzbTFoM3ZURw$0+UmV/VxQoBoujGEh9ijjQ0Yy8XtO0wv3PcyYoelfDg"
+SECRET = "JBSWY3DPEHPK3PXP"
+NEEDS_CODE = -9104
+
+
+def import_users(venue, directory, rows, *options, **more):
+    text = io.StringIO()
+    csv.writer(text).writerows(rows)
+    return venue.admin("import", *write_files(directory, users=text.getvalue()), *options, **more)
+
+
+def test_customers_keep_their_passwords_and_authenticators(venue, tmp_path):
+    def log_in(name, password=OLD_PASSWORD, **more):
+        return venue.auth("login", name=name, password=password, **more)
+
+    options = "--name", "logins", "--codes", tmp_path / "codes.csv"
+    import_users(venue, tmp_path, [["email"], ["late"]], *options)
+    rows = [["email", "password_digest", "otp_secret", "otp"], ["plain", BCRYPT, SECRET, "f"], ["both", ARGON2, "jbsw y3dp ehpk 3pxp", "t"],
+            ["mailed", "!unusable", SECRET, ""], ["vault", BCRYPT, "", "t"], ["late", BCRYPT, SECRET, ""]]
+    refused = import_users(venue, tmp_path, [*rows, ["sealed", BCRYPT, "c2VhbGVk0189", ""]], *options, code=2)
+    assert "users.csv:7: the authenticator's secret" in refused and "c2VhbGVk" not in refused
+    output = import_users(venue, tmp_path, rows, *options)
+    assert "1 users have a password that cannot move" in output and "1 users have an authenticator without its secret" in output
+    codes = read_codes(tmp_path / "codes.csv")
+    assert list(codes) == ["late", "mailed"] and venue.auth("password", name="late", oneTimeCode=codes["late"]["code"], newPassword=PASSWORD)["code"] == -9118
+
+    assert log_in("plain", "pässword 2")["code"] == -9103 and all("accessToken" in log_in("plain") for _ in range(2))
+    assert venue.auth("password", name="mailed", oneTimeCode=codes["mailed"]["code"], newPassword=PASSWORD) == {}
+    for name, password in (("both", OLD_PASSWORD), ("late", OLD_PASSWORD), ("mailed", PASSWORD)):
+        assert log_in(name, password)["code"] == NEEDS_CODE and "accessToken" in log_in(name, password, code=totp(SECRET))
+    assert log_in("vault")["code"] == NEEDS_CODE
+    venue.admin("customer", "reset-authenticator", "vault")
+    assert "accessToken" in log_in("vault")
+
+    import_users(venue, tmp_path, rows, "--name", "logins")
+    assert "users.csv:2: this user was imported with another" in import_users(venue, tmp_path, [rows[0], ["plain", ARGON2, "", ""]], *options, code=2)
+    assert not any(secret in venue.manage("log") + venue.admin("audit", "show") for secret in (BCRYPT[7:], SECRET))
+
+
+def test_any_mail_address_is_a_name_and_stays_text(venue, tmp_path):
+    names = ["o'brien@example.com", "=cmd|x!a0@example.com", '"a, b: \\"<c>;"@example.com', "élise@bücher.example", "%41`id`$x@[ipv6:2001:db8::1]",
+             '"' + '\\"' * 31 + '"@' + "b" * 189]
+    options = "--name", "names", "--codes", tmp_path / "codes.csv"
+    for _ in range(2):
+        assert "no valid code" not in import_users(venue, tmp_path, [["email"], *([name] for name in names)], *options)
+    codes = read_codes(tmp_path / "codes.csv")
+    assert sorted(codes) == sorted(names) and "\"'=cmd" in (tmp_path / "codes.csv").read_text()
+    for name in names:
+        assert venue.auth("password", name=name, oneTimeCode=codes[name]["code"], newPassword=PASSWORD) == {}
+    assert venue.auth("user", name="D'Arcy@example.com", password=PASSWORD)["name"] == "d'arcy@example.com"
+    for name in (*names, "d'arcy@example.com"):
+        tokens = venue.auth("login", name=name, password=PASSWORD)
+        assert requests.get(f"http://{venue.address}/api/v3/account", headers={"Authorization": f"Bearer {tokens['accessToken']}"}, timeout=20).ok
+        assert "accessToken" in venue.auth("refresh", refreshToken=tokens["refreshToken"])
+        assert name in venue.admin("customer", "show", "--name", "--", name)
 
 
 def test_a_database_export_is_imported_and_a_code_sets_the_password_once(venue, tmp_path):

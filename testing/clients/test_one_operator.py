@@ -4,8 +4,10 @@ grows by no more.
 The test knows no rule. It takes every action from the specifications, which the table of routes generates, and every message of the binary port.
 It sends each with greedy values, lets life go on, and then looks at the books."""
 
+import base64
 import contextlib
 import functools
+import hashlib
 import itertools
 import json
 from decimal import Decimal
@@ -79,6 +81,10 @@ def variants(values, path, parameters):
         yield {name: next(NUMBERS) if value is None else value for name, value in (dict(zip(required, chosen)) | json.loads(more)).items()}
 
 
+def django_hash(password):
+    return "pbkdf2_sha256$1$salt$" + base64.b64encode(hashlib.pbkdf2_hmac("sha256", password.encode(), b"salt", 1)).decode()
+
+
 class Heist:
     """`thefts` names each step after which the gang, or the exchange, had more than the threshold too much."""
 
@@ -133,9 +139,10 @@ class Heist:
                         self.judge(step)
 
     def try_import(self, key):
-        """Imports customers and uses their codes, before and after the funds arrive. In between, it sends each of the Auth service's actions for them."""
+        """Imports customers, one with a known password. Uses the codes before and after the funds arrive, and each of the Auth service's actions in between."""
         venue, code = self.venue, "ABCD-EFGH-JKLM-NP23"
         rows = {name: f"{name}:{code_hash(name, code)}" for name in ("early", "late")}
+        rows["chosen"] = f"chosen::{django_hash(PASSWORD)}:"
         imported = send(venue.auth, key, "POST", "/auth/v1/import", name="old", users=",".join(rows.values()), codeDays=1)
         if imported.status_code == 403:
             return

@@ -26,9 +26,15 @@ constexpr auto kCodeColumns = std::to_array<NamedColumn>(
     {{"user", "", true}, {"code", "", true}, {"accountId", "", true}, {"expires", "", true}});
 
 // A spreadsheet would take "+49…" for a formula, and "0012" or "1e5" for a number.
-bool NeedsTextMark(const std::string& user) {
-  return !IsAlphanumeric(user.front()) ||
-         user.find_first_not_of("0123456789.+-e") == std::string::npos;
+std::string CellOf(const std::string& user) {
+  const bool needs_mark =
+      (!IsAlphanumeric(user.front()) && static_cast<unsigned char>(user.front()) < 0x80) ||
+      user.find_first_not_of("0123456789.+-e") == std::string::npos;
+  std::string cell = needs_mark ? "'" : "";
+  for (const char c : user) {
+    cell.append(c == '"' ? 2 : 1, c);
+  }
+  return user.find_first_of("\",;|") == std::string::npos ? cell : '"' + cell + '"';
 }
 
 }  // namespace
@@ -102,10 +108,9 @@ void CodeFile::Confirm(const KnownUsers& users) {
 Status CodeFile::Save() const {
   std::string text = "user,code,accountId,expires\n";
   for (const auto& [user, entry] : entries_) {
-    text += fmt::format("{}{},{},{},{}\n", NeedsTextMark(user) ? "'" : "", user, entry.code,
-                        entry.account, entry.expires);
+    text += fmt::format("{},{},{},{}\n", CellOf(user), entry.code, entry.account, entry.expires);
   }
-  return WritePrivateFile(path_, AsBytes(text));
+  return path_.empty() ? Status::Ok() : WritePrivateFile(path_, AsBytes(text));
 }
 
 }  // namespace lockstep

@@ -68,7 +68,7 @@ void CheckIsActive(ImportFile& file, const ImportFile::Row& row) {
     if (!text.empty() && std::ranges::count(words, text) == 0) {
       file.AddError(row, column,
                     "may mark a banned user, who would be active here. Empty the field once you "
-                    "have noted whose code to withhold");
+                    "have noted whose code to withhold, and empty the password too");
     }
   };
   check("status", {"active", "enabled", "normal"});
@@ -86,8 +86,11 @@ class CustomerChecks {
       CheckUser(files_.users, row);
       CheckIsActive(files_.users, row);
     }
-    CheckImportRoom(files_.users, planned_.new_users, facts_.user_room.value_or(INT64_MAX), "users",
-                    "[auth] store_mib");
+    CheckLogins(files_.users, facts_, planned_);
+    // A login takes up to a quarter of a user's room.
+    CheckImportRoom(files_.users,
+                    planned_.new_users + std::min(planned_.new_users, planned_.logins.size()) / 4,
+                    facts_.user_room.value_or(INT64_MAX), "users", "[auth] store_mib");
     if (NamesUsers(files_.balances)) {
       CheckBalances(files_.balances);
     }

@@ -232,6 +232,7 @@ Result<std::string> TakeListedUsers(const AdminResponse& response, ExchangeFacts
                            .awaits_code = row.Flag("awaitsCode"),
                            .code_id = row.Text("codeId"),
                            .code_expires_ms = row.Number("codeExpiresAt")};
+      row.Take("loginId", facts.users[last].login_id);
     });
     std::int64_t room = -1;
     reader.Take("room", room);

@@ -20,6 +20,7 @@
 #include "client/rest/rest_request.h"
 #include "protocol/custody.h"
 #include "protocol/reference_data.h"
+#include "services/auth/user_import.h"
 
 namespace lockstep {
 
@@ -57,7 +58,9 @@ struct PlannedCustomers {
 
   std::vector<std::string> users = {};  // all in the file
   std::uint64_t new_users = 0;
-  std::vector<Balance> balances = {};  // all in the file
+  std::map<std::string, ImportedLogin> logins = {};  // by user; none is empty
+  std::vector<std::string> notices = {};             // what the operator should know of them
+  std::vector<Balance> balances = {};                // all in the file
   std::uint64_t new_balances = 0;
   std::map<std::string, Total> totals = {};  // by asset
   std::vector<Address> new_addresses = {};
@@ -68,6 +71,8 @@ struct PlannedCustomers {
 [[nodiscard]] PlannedCustomers CheckCustomers(ImportFiles& files, const ExchangeFacts& facts,
                                               const PlannedListings& listings,
                                               const std::string& import_name);
+// Fills in the logins and their notices.
+void CheckLogins(ImportFile& users, const ExchangeFacts& facts, PlannedCustomers& planned);
 // Looks for what an export or a spreadsheet may have lost, although every row is valid.
 void CheckForLosses(ImportFiles& files, const ExchangeFacts& facts, const PlannedListings& listings,
                     const PlannedCustomers& customers, const ImportOptions& options);

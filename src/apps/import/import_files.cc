@@ -46,11 +46,16 @@ constexpr auto kMarketNumbers = std::to_array<std::string_view>(
     {"priceScale", "quantityScale", "tickSize", "stepSize", "price", "minPrice", "maxPrice",
      "minQty", "maxQty", "minNotional", "maxNotional", "makerFee", "takerFee"});
 
-constexpr auto kUserColumns =
-    std::to_array<NamedColumn>({{"user", kUserHeadings, true},
-                                {"userId", "id memberId customerId"},
-                                {"status", "state"},
-                                {"disabled", "banned blocked frozen suspended"}});
+constexpr auto kUserColumns = std::to_array<NamedColumn>(
+    {{"user", kUserHeadings, true},
+     {"userId", "id memberId customerId"},
+     {"status", "state"},
+     {"disabled", "banned blocked frozen suspended"},
+     {"passwordHash", "passwordDigest encryptedPassword password"},
+     {"totpSecret", "otpSecret otpSecretKey"},
+     {"totpSecretHex"},
+     {"encryptedTotpSecret", "encryptedOtpSecret encryptedOtpSecretKey"},
+     {"hasTotp", "otp otpEnabled otpRequiredForLogin totpEnabled twoFactorEnabled"}});
 
 constexpr auto kBalanceColumns =
     std::to_array<NamedColumn>({{"user", kUserHeadings},

@@ -71,6 +71,9 @@ void ReportImportPlan(const ImportFiles& files, const PlannedListings& listings,
   count("assets", files.assets, listings.new_assets.size());
   count("markets", files.markets, listings.new_markets.size());
   count("users", files.users, customers.new_users);
+  if (!customers.logins.empty()) {
+    output.report(fmt::format("{:<10} {:>9} rows", "logins", customers.logins.size()));
+  }
   count("balances", files.balances, customers.new_balances);
   count("addresses", files.addresses, customers.new_addresses.size());
   auto totals = customers.totals;
@@ -107,17 +110,24 @@ void ReportMissingCodes(const ImportOptions& options, const PlannedCustomers& cu
   }
 }
 
-Result<std::optional<CodeFile>> OpenImportCodes(const ImportOptions& options,
-                                                const PlannedCustomers& customers,
-                                                const ExchangeFacts& facts) {
-  if (options.codes.empty() && customers.new_users != 0 && !options.is_dry_run) {
+Result<CodeFile> OpenImportCodes(const ImportOptions& options, const PlannedCustomers& customers,
+                                 const ExchangeFacts& facts) {
+  if (!options.codes.empty()) {
+    return CodeFile::Open(options.codes, facts.users, !options.is_dry_run);
+  }
+  const auto needs_code = [&](const std::string& name) {
+    const auto login = customers.logins.find(name);
+    const auto known = facts.users.find(name);
+    return login == customers.logins.end()
+               ? known == facts.users.end()
+               : login->second.password_hash.empty() &&
+                     (known == facts.users.end() || known->second.login_id.empty());
+  };
+  if (!options.is_dry_run && std::ranges::any_of(customers.users, needs_code)) {
     return Error(StatusCode::kInvalidArgument,
                  "new users get one-time codes: name a file for them with --codes");
   }
-  if (options.codes.empty()) {
-    return std::nullopt;
-  }
-  return CodeFile::Open(options.codes, facts.users, !options.is_dry_run);
+  return CodeFile();
 }
 
 }  // namespace
@@ -132,6 +142,7 @@ Status RunImport(const ImportOptions& options, const ImportVenue& venue,
   const PlannedCustomers customers = CheckCustomers(files, facts, listings, options.name);
   CheckForLosses(files, facts, listings, customers, options);
   const std::size_t errors = ReportFileErrors(files, output);
+  std::ranges::for_each(customers.notices, output.problem);
   ReportImportPlan(files, listings, customers, output);
   if (errors != 0) {
     return {
@@ -144,10 +155,10 @@ Status RunImport(const ImportOptions& options, const ImportVenue& venue,
   ImportSteps steps(options, venue, output, facts);
   if (!options.is_dry_run) {
     LOCKSTEP_RETURN_IF_ERROR(steps.CreateListings(listings));
-    LOCKSTEP_RETURN_IF_ERROR(codes ? steps.CreateUsers(customers, *codes) : Status::Ok());
+    LOCKSTEP_RETURN_IF_ERROR(steps.CreateUsers(customers, codes));
   }
-  if (codes) {
-    ReportMissingCodes(options, customers, facts, *codes, output);
+  if (!options.codes.empty()) {
+    ReportMissingCodes(options, customers, facts, codes, output);
   }
   if (options.is_dry_run) {
     output.report("dry run: the files have no errors, and nothing has changed");

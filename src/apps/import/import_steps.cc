@@ -15,6 +15,8 @@
 #include "admin/opening_plan.h"
 #include "base/hex.h"
 #include "protocol/text/json_reader.h"
+#include "services/auth/credentials/user_name.h"
+#include "services/auth/user_import.h"
 
 namespace lockstep {
 namespace {
@@ -155,11 +157,21 @@ Status ImportSteps::CreateUsers(const PlannedCustomers& planned, CodeFile& codes
   std::vector<std::string> renewed;
   for (const std::string& name : planned.users) {
     const auto known = facts_.users.find(name);
-    if (known == facts_.users.end()) {
-      created.push_back(name + ":" + codes.CodeForNewUser(name));
-    } else if (options_.renews_codes && known->second.awaits_code &&
+    const auto found = planned.logins.find(name);
+    const ImportedLogin login = found == planned.logins.end() ? ImportedLogin() : found->second;
+    const bool is_new = known == facts_.users.end();
+    // An earlier run may have lacked the columns of the login.
+    const bool gets_login = !is_new && known->second.login_id.empty() && !login.Id().empty();
+    if (is_new || gets_login) {
+      const std::string code = login.password_hash.empty() ? codes.CodeForNewUser(name) : "";
+      const std::string rest =
+          login.Id().empty() ? ""
+                             : ":" + PercentEncoded(login.password_hash) + ":" + login.totp_secret;
+      (is_new ? created : renewed)
+          .push_back(fmt::format("{}:{}{}", PercentEncoded(name), code, rest));
+    } else if (options_.renews_codes && !options_.codes.empty() && known->second.awaits_code &&
                !codes.HasValidCode(known->second)) {
-      renewed.push_back(name + ":" + codes.ReplaceCode(name));
+      renewed.push_back(PercentEncoded(name) + ":" + codes.ReplaceCode(name));
     }
   }
   LOCKSTEP_RETURN_IF_ERROR(codes.Save());

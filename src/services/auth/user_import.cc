@@ -1,6 +1,9 @@
 #include "services/auth/user_import.h"
 
+#include <sodium.h>
+
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -9,11 +12,16 @@
 #include <utility>
 #include <vector>
 
+#include "base/hex.h"
 #include "protocol/registered_accounts.h"
 #include "services/auth/account_owners.h"
 #include "services/auth/action.h"
 #include "services/auth/auth_error.h"
+#include "services/auth/credentials/fingerprint.h"
+#include "services/auth/credentials/foreign_password.h"
 #include "services/auth/credentials/password_code.h"
+#include "services/auth/credentials/totp.h"
+#include "services/auth/credentials/user_name.h"
 #include "services/auth/customer_reset.h"
 #include "services/auth/user_changes.h"
 #include "services/auth/user_records.h"
@@ -40,7 +48,8 @@ ListedUser ToListedUser(Vault::Transaction& transaction, const User& user) {
   ListedUser listed{.name = user.name,
                     .account = user.accounts.at(0).id,
                     .import_name = user.import_name,
-                    .awaits_code = !user.import_name.empty() && AwaitsCode(user)};
+                    .awaits_code = !user.import_name.empty() && AwaitsCode(user),
+                    .login_id = user.imported_login};
   if (listed.awaits_code && HasValidPasswordCode(transaction, user)) {
     listed.code_id = IdOfPasswordCode(user.password_code.hash);
     listed.code_expires_ms = user.password_code.expires_ms;
@@ -48,11 +57,33 @@ ListedUser ToListedUser(Vault::Transaction& transaction, const User& user) {
   return listed;
 }
 
-void IssueImportCode(Vault::Transaction& transaction, const UserImport& import,
-                     const std::string& hash, User& user) {
-  user.password_code = {.hash = hash,
-                        .expires_ms = transaction.NowMs() + import.code_life_ms,
-                        .timeline = transaction.Timeline()};
+// An import never replaces an authenticator.
+bool TakesLogin(const User& user) { return user.is_new && user.imported_login.empty(); }
+
+bool HasNews(const UserToImport& one, const User& user) {
+  return (TakesLogin(user) && !one.login.Id().empty()) ||
+         (!one.code_hash.empty() && one.code_hash != user.password_code.hash);
+}
+
+void ImportCredentials(Vault::Transaction& transaction, const UserImport& import,
+                       const UserToImport& one, User& user) {
+  if (const std::string& secret = one.login.totp_secret; !secret.empty() && TakesLogin(user)) {
+    std::array<std::byte, kTotpSecretBytes> unknown{};
+    randombytes_buf(unknown.data(), unknown.size());
+    user.totp_secret = secret == ImportedLogin::kLostSecret ? HexEncode(unknown) : secret;
+    user.totp_resetter = import.resetter;
+  }
+  if (TakesLogin(user)) {
+    user.imported_login = one.login.Id();
+  }
+  if (one.login.password_hash.empty()) {
+    user.password_code = {.hash = one.code_hash,
+                          .expires_ms = transaction.NowMs() + import.code_life_ms,
+                          .timeline = transaction.Timeline()};
+  } else {
+    SetPassword(user, one.login.password_hash);
+    user.has_used_code = true;
+  }
   if (!import.resetter.empty()) {
     user.password_resetter = import.resetter;
     user.reset_hold_until_ms = kHeldUntilLiftedMs;
@@ -85,7 +116,7 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
                   .accounts = {OpenAccount(transaction, "main")},
                   .import_name = import.name,
                   .is_new = true};
-      IssueImportCode(transaction, import, one.code_hash, *user);
+      ImportCredentials(transaction, import, one, *user);
       const std::uint64_t account = user->accounts[0].id;
       if (account > kLastRegisteredAccount) {
         return Refuse(AuthErrorKind::kConflict, "The account ids are used up.");
@@ -96,13 +127,14 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
       if (is_optimistic && created.empty()) {
         AssumeUnusedAccounts(transaction, users.size() - 1);
       }
-      created += (created.empty() ? "" : ",") + one.name + ":" + std::to_string(account);
+      created +=
+          (created.empty() ? "" : ",") + PercentEncoded(one.name) + ":" + std::to_string(account);
     } else if (import.renews_codes && user->import_name == import.name && AwaitsCode(*user) &&
-               user->password_code.hash != one.code_hash) {
-      IssueImportCode(transaction, import, one.code_hash, *user);
+               HasNews(one, *user)) {
+      ImportCredentials(transaction, import, one, *user);
       AnnounceNewCredentials(transaction, *user);
       WriteUserRecord(transaction, *user);
-      renewed += (renewed.empty() ? "" : ",") + one.name;
+      renewed += (renewed.empty() ? "" : ",") + PercentEncoded(one.name);
     }
     listed.push_back(ToListedUser(transaction, *user));
   }
@@ -114,6 +146,18 @@ AuthResult<std::vector<ListedUser>> ImportInOneCommit(Vault::Transaction& transa
 }
 
 }  // namespace
+
+bool ImportedLogin::IsValid() const {
+  std::vector<std::byte> secret(totp_secret.size() / 2);
+  return (password_hash.empty() || IsForeignHash(password_hash)) &&
+         (totp_secret.empty() || totp_secret == kLostSecret ||
+          (secret.size() >= 10 && secret.size() <= 64 && HexDecode(totp_secret, secret)));
+}
+
+std::string ImportedLogin::Id() const {
+  const std::string both = password_hash + ":" + totp_secret;
+  return both == ":" ? "" : Fingerprint(both).substr(0, 16);
+}
 
 AuthResult<std::vector<ListedUser>> ImportUsers(Vault& vault, const Caller& caller,
                                                 const UserImport& import,
@@ -166,7 +210,7 @@ AuthResult<LiftedHolds> LiftImportHolds(Vault& vault, const Caller& caller,
         }
         if (EndHold(transaction, *user, operator_name)) {
           ++sum.lifted;
-          names += (names.empty() ? "" : ",") + name;
+          names += (names.empty() ? "" : ",") + PercentEncoded(name);
         } else {
           ++sum.refused;
         }

@@ -1,4 +1,4 @@
-// Creates the users of an import, without passwords, and lists users so that it can be repeated.
+// Creates the users of an import, and lists users so that it can be repeated.
 //
 // Shape: each user remembers the name of the import that created it. An import never changes any
 // other user. The operator's tool creates the one-time codes, and the service sees only their hashes.
@@ -9,6 +9,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "services/auth/action.h"
@@ -17,16 +18,30 @@
 
 namespace lockstep {
 
+// What the old system knows of a user's login.
+struct ImportedLogin {
+  // For an authenticator whose secret cannot move. Only support's reset opens such a login.
+  static constexpr std::string_view kLostSecret = "lost";
+
+  std::string password_hash = {};  // empty, or see credentials/foreign_password.h
+  std::string totp_secret = {};    // empty, kLostSecret, or 10 to 64 bytes in hexadecimal
+
+  [[nodiscard]] bool IsValid() const;
+  // Tells logins apart, and reveals neither part. Empty if both are.
+  [[nodiscard]] std::string Id() const;
+};
+
 struct UserToImport {
-  std::string name;  // from UserName
-  std::string code_hash;
+  std::string name;       // from UserName
+  std::string code_hash;  // empty if the login has a password
+  ImportedLogin login = {};
 };
 
 struct UserImport {
   std::string name;
   std::int64_t code_life_ms = 0;
   bool renews_codes = false;  // of the import's users that await one
-  // If not empty, each code begins a hold that only another operator ends (customer_reset.h).
+  // If not empty, each code and password begins a hold that only another operator ends (customer_reset.h).
   std::string resetter = {};
 };
 
@@ -37,6 +52,7 @@ struct ListedUser {
   bool awaits_code = false;  // has no password, and no code from support
   std::string code_id = {};  // IdOfPasswordCode; empty: the user has no valid code
   std::int64_t code_expires_ms = 0;
+  std::string login_id = {};  // ImportedLogin::Id
 };
 
 // Returns each user as the store has it afterwards. Takes several commits: after an error, some of

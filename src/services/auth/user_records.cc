@@ -83,6 +83,7 @@ std::string ToJson(const User& user) {
     FieldIfSet(json, "keyShareFull", user.key_share_full_ms);
     FieldIfSet(json, "import", user.import_name);
     FieldIfSet(json, "new", user.is_new);
+    FieldIfSet(json, "importedLogin", user.imported_login);
     FieldIfSet(json, "code", user.password_code.hash);
     FieldIfSet(json, "codeEnd", user.password_code.expires_ms);
     FieldIfSet(json, "codeTimeline", user.password_code.timeline);
@@ -137,6 +138,7 @@ User UserFromJson(std::string_view text) {
     fields.Take("keyShareFull", user.key_share_full_ms);
     fields.Take("import", user.import_name);
     fields.Take("new", user.is_new);
+    fields.Take("importedLogin", user.imported_login);
     fields.Take("code", user.password_code.hash);
     fields.Take("codeEnd", user.password_code.expires_ms);
     fields.Take("codeTimeline", user.password_code.timeline);

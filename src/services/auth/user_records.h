@@ -73,13 +73,14 @@ struct User {
   std::int64_t key_share_full_ms = 0;  // when the share of new keys has refilled
   std::string import_name = {};        // of the import that created the user; empty: none did
   bool is_new = false;                 // imported, and has never had a password
+  std::string imported_login = {};     // ImportedLogin::Id
   PasswordCode password_code = {};
   std::vector<std::string> reset_requests = {};  // ids of the last few, which must not run again
   // Setting the password on the Auth host clears these four. The first two name the operator who
   // last reset each credential.
   std::string password_resetter = {};
   std::string totp_resetter = {};
-  bool has_used_code = false;  // a one-time code, which its issuer has seen too
+  bool has_used_code = false;  // or an imported password: an operator may know either
   // The end of the hold after an operator's reset (customer_reset.h); 0: none, or it was lifted.
   std::int64_t reset_hold_until_ms = 0;
   std::vector<std::string> login_addresses = {};  // of the last few logins, the newest last

@@ -41,8 +41,8 @@ std::string NewRecoveryCode() {
   return Base32Encode(bytes);
 }
 
-std::array<std::byte, kTotpSecretBytes> SecretOf(const std::string& digits) {
-  std::array<std::byte, kTotpSecretBytes> secret{};
+std::vector<std::byte> SecretOf(const std::string& digits) {
+  std::vector<std::byte> secret(digits.size() / 2);
   static_cast<void>(HexDecode(digits, secret));
   return secret;
 }

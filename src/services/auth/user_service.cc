@@ -1,7 +1,6 @@
 #include "services/auth/user_service.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstddef>
 #include <cstdint>
 #include <expected>
@@ -19,6 +18,7 @@
 #include "services/auth/account_owners.h"
 #include "services/auth/action.h"
 #include "services/auth/auth_error.h"
+#include "services/auth/credentials/user_name.h"
 #include "services/auth/key_service.h"
 #include "services/auth/token_service.h"
 #include "services/auth/user_changes.h"
@@ -76,17 +76,12 @@ void HandOverKeys(Transaction& transaction, User& user, const std::vector<std::s
 }  // namespace
 
 AuthResult<std::string> UserName(std::string_view text) {
-  std::string name(text);
-  std::ranges::transform(name, name.begin(),
-                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  const bool good = std::ranges::all_of(name, [](char c) {
-    return IsLower(c) || IsDigit(c) || std::string_view("._-+@").contains(c);
-  });
-  if (!good || name.size() < 3 || name.size() > kMaxLabelBytes) {
+  if (!IsUserName(text)) {
     return Refuse(AuthErrorKind::kBadRequest,
-                  "A name consists of 3 to 64 letters, digits, dots, '-', '_', '+' and '@'.");
+                  "A name is an e-mail address, or consists of 3 to 64 letters, digits, dots, '-', "
+                  "'_', '+' and '@'.");
   }
-  return name;
+  return LowerCase(text);
 }
 
 AuthResult<std::string> Label(std::string_view text) {
@@ -167,7 +162,7 @@ AuthResult<User> UserService::SetRoles(const Caller& caller, const std::string& 
       return LogRefused(
           transaction, caller, "SET_ROLES", name,
           MakeAuthError(AuthErrorKind::kNotAllowed,
-                        "The password was set with a one-time code, which an operator has seen. "
+                        "An operator has imported the password, or has seen its one-time code. "
                         "First set a new one with `lockstep auth user password`."));
     }
     if (const auto good = AssignRoles(user, roles); !good) {

@@ -184,7 +184,7 @@ class UserService {
   AttemptLimits limits_;
 };
 
-// Converts to lower case. kBadRequest: a character or the length is not allowed.
+// Converts ASCII letters to lower case. kBadRequest: a character or the length is not allowed.
 [[nodiscard]] AuthResult<std::string> UserName(std::string_view text);
 // Validates the label of a key or an account. kBadRequest.
 [[nodiscard]] AuthResult<std::string> Label(std::string_view text);

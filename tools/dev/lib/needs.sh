@@ -10,7 +10,7 @@ export PATH=$PWD/build/programs/bin:$PATH:/usr/sbin:/sbin
 BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jdk-headless:javac python3:python3 curl:curl openssl:openssl
   libboost-dev:boost/unordered/unordered_flat_map.hpp libssl-dev:openssl/ssl.h libsodium-dev:sodium.h libsqlite3-dev:sqlite3.h zlib1g-dev:zlib.h libzstd-dev:zstd.h
   prometheus-cpp-dev:prometheus/registry.h libfmt-dev:fmt/format.h libcli11-dev:CLI/CLI.hpp libtomlplusplus-dev:toml++/toml.h
-  rapidjson-dev:rapidjson/document.h librocksdb-dev:rocksdb/db.h libcurl4-openssl-dev:curl/curl.h libexpat1-dev:expat.h)
+  rapidjson-dev:rapidjson/document.h librocksdb-dev:rocksdb/db.h libcurl4-openssl-dev:curl/curl.h libexpat1-dev:expat.h libcrypt-dev:crypt.h)
 # These tools only speed up builds. They are installed along with other packages, but never trigger a root prompt on their own.
 ACCELERATORS=(ccache:ccache mold:mold make:make)
 TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h)

@@ -9,6 +9,7 @@
 #include <optional>
 
 #include "base/assert.h"
+#include "services/auth/credentials/foreign_password.h"
 
 namespace lockstep {
 namespace {
@@ -69,7 +70,7 @@ bool PasswordHasher::Verify(std::string_view hash, std::string_view password) co
                                .passes = static_cast<unsigned>(cost_.passes)};
   const auto known = hash.empty() ? unknown_user : Read(std::string(hash));
   if (!known) {
-    return false;
+    return VerifyForeignHash(hash, password);
   }
   // Do not use crypto_pwhash_str_verify: it reports a wrong password when it runs out of memory.
   std::array<unsigned char, sizeof(known->hash)> found{};
@@ -83,7 +84,8 @@ bool PasswordHasher::Verify(std::string_view hash, std::string_view password) co
 }
 
 bool PasswordHasher::NeedsRehash(const std::string& hash) const {
-  return crypto_pwhash_str_needs_rehash(hash.c_str(), cost_.passes, cost_.memory_bytes) != 0;
+  return !Read(hash) ||
+         crypto_pwhash_str_needs_rehash(hash.c_str(), cost_.passes, cost_.memory_bytes) != 0;
 }
 
 }  // namespace lockstep

@@ -1,7 +1,8 @@
 // Passwords as argon2id hashes. A check takes the same time for known and unknown users.
 //
 // The text of a hash contains its algorithm, parameters and salt, so the parameters can be raised
-// later; NeedsRehash finds hashes with old parameters.
+// later; NeedsRehash finds hashes with old parameters. It also finds those of an import
+// (foreign_password.h), whose checks take their own time.
 // Cost: tens of milliseconds and PasswordCost::memory_bytes for each hash or check.
 // Errors: std::bad_alloc if that memory is not available, whether or not the password is correct.
 // Threads: any.

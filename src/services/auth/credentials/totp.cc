@@ -8,12 +8,14 @@
 #include <cstdio>
 
 #include "base/assert.h"
+#include "services/auth/credentials/user_name.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::int64_t kStepSeconds = 30;
 constexpr unsigned kBitsPerCharacter = 5;
+constexpr std::string_view kBase32Alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 std::string CodeOfStep(std::span<const std::byte> secret, std::int64_t step) {
   std::array<unsigned char, 8> counter{};
@@ -54,26 +56,41 @@ std::optional<std::int64_t> FindTotpStep(std::span<const std::byte> secret, std:
 }
 
 std::string Base32Encode(std::span<const std::byte> bytes) {
-  constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
   std::string text;
   std::uint32_t held = 0;
   unsigned bits = 0;
   for (const std::byte byte : bytes) {
     held = held << 8U | std::to_integer<std::uint32_t>(byte);
     for (bits += 8; bits >= kBitsPerCharacter; bits -= kBitsPerCharacter) {
-      text.push_back(kAlphabet[held >> (bits - kBitsPerCharacter) & 0x1FU]);
+      text.push_back(kBase32Alphabet[held >> (bits - kBitsPerCharacter) & 0x1FU]);
     }
   }
   if (bits != 0) {
-    text.push_back(kAlphabet[held << (kBitsPerCharacter - bits) & 0x1FU]);
+    text.push_back(kBase32Alphabet[held << (kBitsPerCharacter - bits) & 0x1FU]);
   }
   return text;
 }
 
+std::vector<std::byte> Base32Decode(std::string_view text) {
+  std::vector<std::byte> bytes;
+  std::size_t held = 0;
+  unsigned bits = 0;
+  for (const char c : text.substr(0, text.find_last_not_of('=') + 1)) {
+    const std::size_t digit = kBase32Alphabet.find(c);
+    if (digit == std::string_view::npos) {
+      return {};
+    }
+    held = held << kBitsPerCharacter | digit;
+    if (bits += kBitsPerCharacter; bits >= 8) {
+      bits -= 8;
+      bytes.push_back(static_cast<std::byte>(held >> bits));
+    }
+  }
+  return bytes;
+}
+
 std::string TotpUri(std::string_view user, std::span<const std::byte> secret) {
-  // The characters allowed in a name need no escapes, except '+' and '@', which apps accept as they
-  // are.
-  return "otpauth://totp/Lockstep:" + std::string(user) + "?secret=" + Base32Encode(secret) +
+  return "otpauth://totp/Lockstep:" + PercentEncoded(user) + "?secret=" + Base32Encode(secret) +
          "&issuer=Lockstep";
 }
 

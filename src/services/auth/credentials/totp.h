@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace lockstep {
 
@@ -26,6 +27,8 @@ inline constexpr std::size_t kTotpSecretBytes = 20;
 
 // Base32 (RFC 4648) without padding: the form in which users type a secret into an app.
 [[nodiscard]] std::string Base32Encode(std::span<const std::byte> bytes);
+// Also takes padding. Returns no bytes if the text has other characters.
+[[nodiscard]] std::vector<std::byte> Base32Decode(std::string_view text);
 // Returns an otpauth:// URI, which apps read from a QR code.
 [[nodiscard]] std::string TotpUri(std::string_view user, std::span<const std::byte> secret);
 

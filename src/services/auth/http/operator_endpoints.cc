@@ -28,6 +28,7 @@
 #include "services/auth/auth_error.h"
 #include "services/auth/auth_service.h"
 #include "services/auth/credentials/password_code.h"
+#include "services/auth/credentials/user_name.h"
 #include "services/auth/customer_reset.h"
 #include "services/auth/feed_service.h"
 #include "services/auth/http/auth_endpoint.h"
@@ -159,25 +160,28 @@ AuthResult<User> FindCustomer(AuthService& service, ParameterReader& reader) {
   return owner ? service.users().Find(*owner) : std::unexpected(owner.error());
 }
 
-// Reads "alice:HASH,bob:HASH".
+// Reads "alice:CODEHASH,bob::PASSWORDHASH:SECRET".
 AuthResult<std::vector<UserToImport>> ReadUsersToImport(std::string_view list) {
   constexpr std::size_t kMaxUsers = 1'000;
   std::vector<UserToImport> users;
   std::set<std::string> names;
   for (const std::string_view entry : SplitAt(list, ',')) {
-    const std::size_t colon = std::min(entry.find(':'), entry.size());
-    const auto name = UserName(entry.substr(0, colon));
+    std::vector<std::string_view> parts = SplitAt(entry, ':');
+    const bool has_too_many = parts.size() > 4;
+    parts.resize(4);
+    const auto name = UserName(PercentDecoded(parts[0]).value_or(""));
     if (!name) {
       return std::unexpected(name.error());
     }
-    const std::string_view hash = entry.substr(std::min(colon + 1, entry.size()));
-    if (hash.size() != kPasswordCodeHashDigits ||
-        hash.find_first_not_of("0123456789abcdef") != std::string_view::npos ||
-        !names.insert(*name).second || names.size() > kMaxUsers) {
+    const ImportedLogin login{PercentDecoded(parts[2]).value_or("?"), std::string(parts[3])};
+    if (parts[1].size() != (login.password_hash.empty() ? kPasswordCodeHashDigits : 0) ||
+        parts[1].find_first_not_of("0123456789abcdef") != std::string_view::npos || has_too_many ||
+        !login.IsValid() || !names.insert(*name).second || names.size() > kMaxUsers) {
       return Refuse(AuthErrorKind::kBadRequest,
-                    "'users' lists up to 1000 different names, each with the hash of a code.");
+                    "'users' lists up to 1000 different names, each with the hash of a code or of "
+                    "a password, and perhaps an authenticator's secret.");
     }
-    users.push_back({*name, std::string(hash)});
+    users.push_back({*name, std::string(parts[1]), login});
   }
   return users;
 }
@@ -201,6 +205,7 @@ void WriteListedUsers(JsonWriter& json, const std::vector<ListedUser>& users) {
     json.Field("awaitsCode", user.awaits_code);
     json.Field("codeId", user.code_id);
     json.Field("codeExpiresAt", user.code_expires_ms);
+    json.Field("loginId", user.login_id);
   });
 }
 

@@ -174,13 +174,18 @@ function describeCode(reply: Reply): Fact[] {
   ];
 }
 
+/** An e-mail address may have characters that a shell would execute. */
+function shellWord(text: string): string {
+  return /^[\w.+@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
 export function resetAction({ name }: User, command: ResetCommand): Action {
   const isPassword = command === "reset-password";
   return {
     title: tView(command),
     facts: [[tView("customer"), name]],
     warning: `${tView("verifyIdentity")} ${tView(`${command}-effect`)}`,
-    command: `lockstep admin customer ${command} --name -- ${name}`,
+    command: `lockstep admin customer ${command} --name -- ${shellWord(name)}`,
     steps: [
       {
         method: "POST",
