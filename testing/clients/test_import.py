@@ -130,6 +130,7 @@ def test_any_mail_address_is_a_name_and_stays_text(venue, tmp_path):
     names = ["o'brien@example.com", "=cmd|x!a0@example.com", '"a, b: \\"<c>;"@example.com', "élise@bücher.example", "%41`id`$x@[ipv6:2001:db8::1]",
              '"' + '\\"' * 31 + '"@' + "b" * 189]
     options = "--name", "names", "--codes", tmp_path / "codes.csv"
+    assert "2 users have a curly quote" in import_users(venue, tmp_path, [["email"], ["o\u2019brien@example.com"], ["e\u0301lise@example.com"]], "--dry-run")
     for _ in range(2):
         assert "no valid code" not in import_users(venue, tmp_path, [["email"], *([name] for name in names)], *options)
     codes = read_codes(tmp_path / "codes.csv")

@@ -50,6 +50,11 @@ std::string TotpSecretOf(ImportFile& file, const ImportFile::Row& row) {
   return login.totp_secret;
 }
 
+// As macOS and word processors write them: U+0300 to U+033F, U+2018 and U+2019.
+bool HasRestyledCharacter(std::string_view name) {
+  return name.contains('\xCC') || name.contains("\u2018") || name.contains("\u2019");
+}
+
 }  // namespace
 
 void CheckLogins(ImportFile& users, const ExchangeFacts& facts, PlannedCustomers& planned) {
@@ -65,6 +70,9 @@ void CheckLogins(ImportFile& users, const ExchangeFacts& facts, PlannedCustomers
       notice("have an authenticator without its secret, and cannot log in until it is reset");
     }
     const std::string name = LowerCase(users.Field(row, "user"));
+    if (HasRestyledCharacter(name)) {
+      notice("have a curly quote or a separate accent in their name, and must type it that way");
+    }
     const auto known = facts.users.find(name);
     const std::string id = login.Id();
     if (known != facts.users.end() && !known->second.login_id.empty() &&
