@@ -92,13 +92,23 @@ SECRET = "JBSWY3DPEHPK3PXP"
 NEEDS_CODE = -9104
 
 
+@pytest.fixture
+def own_venue(tmp_path):
+    """For a test with many logins, which one address has only so many of."""
+    running = Venue(tmp_path)
+    yield running
+    assert running.stop() == 0
+
+
 def import_users(venue, directory, rows, *options, **more):
     text = io.StringIO()
     csv.writer(text).writerows(rows)
     return venue.admin("import", *write_files(directory, users=text.getvalue()), *options, **more)
 
 
-def test_customers_keep_their_passwords_and_authenticators(venue, tmp_path):
+def test_customers_keep_their_passwords_and_authenticators(own_venue, tmp_path):
+    venue = own_venue
+
     def log_in(name, password=OLD_PASSWORD, **more):
         return venue.auth("login", name=name, password=password, **more)
 
@@ -126,7 +136,8 @@ def test_customers_keep_their_passwords_and_authenticators(venue, tmp_path):
     assert not any(secret in venue.manage("log") + venue.admin("audit", "show") for secret in (BCRYPT[7:], SECRET))
 
 
-def test_any_mail_address_is_a_name_and_stays_text(venue, tmp_path):
+def test_any_mail_address_is_a_name_and_stays_text(own_venue, tmp_path):
+    venue = own_venue
     names = ["o'brien@example.com", "=cmd|x!a0@example.com", '"a, b: \\"<c>;"@example.com', "élise@bücher.example", "%41`id`$x@[ipv6:2001:db8::1]",
              '"' + '\\"' * 31 + '"@' + "b" * 189]
     options = "--name", "names", "--codes", tmp_path / "codes.csv"

@@ -220,6 +220,7 @@ TEST_F(TimelineKeeperTest, AnAddressWaitsForTheConnectorUntilItsLeaseEndsEvenAft
   leader.keeper.OnWatching(7, before, kNowNs);
   leader.Commit();
   EXPECT_TRUE(leader.keeper.IsWitnessed(leader.position(), kNowNs));
+  leader.Execute("create_account target=1");
   leader.Execute("assign_deposit_address account=1 network=N");
 
   Replica next(leader.log, 0);

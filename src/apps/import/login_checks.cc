@@ -79,6 +79,8 @@ void CheckLogins(ImportFile& users, const ExchangeFacts& facts, PlannedCustomers
         known->second.login_id != id) {
       if (!id.empty() || !users.Heading("passwordHash").empty()) {
         users.AddError(row.line, "this user was imported with another password or authenticator");
+      } else {
+        notice("were imported with a password or an authenticator that this file lacks");
       }
     } else if (known != facts.users.end() && known->second.login_id != id &&
                !known->second.awaits_code) {

@@ -5,18 +5,15 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <map>
 #include <random>
 #include <string>
-#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
 
-#include "admin/api/admin_response.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "testing/support/lossy_cluster.h"

@@ -18,7 +18,6 @@
 #include "engine/matching_engine.h"
 #include "lockstep/engine.h"
 #include "protocol/commands.h"
-#include "protocol/entry.h"
 #include "protocol/registered_accounts.h"
 #include "protocol/rules.h"
 #include "sdk/engine/entry_writer.h"
@@ -174,11 +173,12 @@ class Engine::Impl {
   void Apply(std::span<Result> results) {
     sink_.Begin();
     engine_->Apply(++position_, time_ns_, entry_.Finish());
+    const bool has_traded = sink_.Deliver(results);
     // One entry activates only as many stops as 10,000 reports allow.
-    while (sink_.Deliver(results) && engine_->NextDeadlineNs() <= time_ns_) [[unlikely]] {
-      results = {};
+    while (has_traded && engine_->NextDeadlineNs() <= time_ns_) [[unlikely]] {
       sink_.Begin();
       engine_->Apply(++position_, time_ns_, entry_.Finish());
+      sink_.Deliver({});
     }
     if (!limits_.uses_huge_pages &&
         View().order_count() + View().account_count() >= kLargeEngineRows) [[unlikely]] {
