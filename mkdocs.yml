@@ -49,130 +49,130 @@ validation:
 nav:
   - Learn:
       - Introduction: README.md
-      - docs/contents.md
-      - docs/concepts.md
-      - docs/first-steps.md
-      - docs/demo.md
-      - docs/glossary.md
+      - docs/README.md
+      - docs/learn/concepts.md
+      - docs/learn/first-steps.md
+      - docs/learn/demo.md
+      - docs/learn/glossary.md
   - Trade:
-      - Web UI: docs/web.md
-      - Futures in the web UI: docs/web-futures.md
-      - The wallet page: docs/web-wallet.md
-      - API: docs/api.md
-      - docs/binance-differences.md
-      - docs/futures.md
-      - docs/ports.md
-      - docs/fix.md
-      - docs/fix-tags.md
-      - docs/fix-order-states.md
-      - docs/fix-market-data.md
-      - docs/fix-binance.md
-      - Binary protocol: docs/protocol.md
+      - Web UI: docs/trade/web.md
+      - Futures in the web UI: docs/trade/web.md#futures-on-the-trading-page
+      - The wallet page: docs/trade/web.md#the-wallet-page
+      - API: docs/trade/api.md
+      - docs/trade/binance-differences.md
+      - docs/trade/futures.md
+      - docs/trade/ports.md
+      - docs/trade/fix.md
+      - docs/reference/fix-tags.md
+      - docs/trade/fix.md#order-states
+      - docs/trade/fix-market-data.md
+      - docs/trade/fix-binance.md
+      - Binary protocol: docs/trade/protocol.md
       - C++ client: examples/README.md
-      - docs/udp-feed.md
-      - docs/auth.md
+      - docs/trade/udp-feed.md
+      - docs/operate/auth.md
   - Operate:
-      - docs/failures.md
+      - docs/recover/failures.md
       - Set up:
-          - docs/exchange.md
-          - docs/production.md
-          - docs/layout.md
-          - docs/clusters.md
+          - docs/operate/exchange.md
+          - docs/operate/production.md
+          - docs/operate/layout.md
+          - docs/operate/clusters.md
           - Deployment: deploy/README.md
-          - docs/capacity.md
+          - docs/operate/capacity.md
       - Connect:
-          - Network: docs/network.md
-          - docs/wireguard.md
-          - docs/fix-operations.md
-          - docs/feeder.md
-          - docs/security.md
+          - Network: docs/operate/network.md
+          - docs/operate/network.md#wireguard
+          - docs/operate/fix-operations.md
+          - docs/operate/feeder.md
+          - docs/operate/security.md
       - Run:
-          - docs/operations.md
-          - Administration: docs/admin.md
-          - docs/scales.md
-          - Delisting and renaming: docs/listings.md
-          - The operations page: docs/web-ops.md
-          - docs/logging.md
-          - docs/rate-limits.md
-          - docs/overload.md
+          - docs/operate/operations.md
+          - Administration: docs/operate/admin.md
+          - docs/operate/listings.md#scales-and-ceilings
+          - Delisting and renaming: docs/operate/listings.md
+          - The operations page: docs/operate/admin.md#the-operations-page
+          - docs/operate/operations.md#log-messages
+          - docs/trade/rate-limits.md
+          - docs/operate/capacity.md#overload
       - Account for money:
-          - docs/custody.md
-          - docs/import.md
-          - docs/ledger.md
-          - docs/events.md
-          - docs/inspect.md
-          - docs/liabilities.md
+          - docs/operate/custody.md
+          - docs/operate/import.md
+          - docs/operate/ledger.md
+          - docs/trade/events.md
+          - docs/recover/inspect.md
+          - docs/operate/liabilities.md
       - Back up and recover:
-          - docs/backup.md
-          - docs/continuous-backup.md
-          - docs/healing.md
-          - docs/recovery.md
-          - docs/standby.md
-          - docs/offsite.md
-          - docs/promotion.md
-          - docs/second-site.md
-          - docs/timelines.md
+          - docs/recover/backup.md
+          - docs/recover/backup.md#continuous-backup
+          - docs/recover/healing.md
+          - docs/recover/healing.md#a-node-in-doubt
+          - docs/recover/standby.md
+          - docs/recover/standby.md#payments-wait
+          - docs/recover/standby.md#promote-the-standby
+          - docs/recover/second-site.md
+          - docs/recover/timelines.md
   - Reference:
-      - docs/settings.md
-      - docs/metrics.md
-      - docs/permissions.md
-      - Matching rules: docs/matching.md
-      - Futures rules: docs/futures-rules.md
-      - docs/solvency.md
-      - docs/protocol-messages.md
-      - docs/benchmarks.md
+      - docs/reference/settings.md
+      - docs/reference/metrics.md
+      - docs/reference/permissions.md
+      - Matching rules: docs/reference/matching.md
+      - Futures rules: docs/reference/futures-rules.md
+      - docs/internals/solvency.md
+      - docs/reference/protocol-messages.md
+      - docs/reference/benchmarks.md
       - CHANGELOG.md
       - Specifications:
-          - Spot REST (YAML): docs/openapi.yaml
-          - Spot streams (YAML): docs/asyncapi.yaml
-          - Futures REST (YAML): docs/openapi-futures.yaml
-          - Futures streams (YAML): docs/asyncapi-futures.yaml
-          - Admin (YAML): docs/openapi-admin.yaml
-          - Auth service (YAML): docs/openapi-auth.yaml
-          - Coordinator (YAML): docs/openapi-coordinator.yaml
+          - Spot REST (YAML): docs/reference/openapi.yaml
+          - Spot streams (YAML): docs/reference/asyncapi.yaml
+          - Futures REST (YAML): docs/reference/openapi-futures.yaml
+          - Futures streams (YAML): docs/reference/asyncapi-futures.yaml
+          - Admin (YAML): docs/reference/openapi-admin.yaml
+          - Auth service (YAML): docs/reference/openapi-auth.yaml
+          - Coordinator (YAML): docs/reference/openapi-coordinator.yaml
       - File formats:
-          - Overview: docs/formats/README.md
-          - docs/formats/audit.md
-          - docs/formats/backup.md
-          - docs/formats/backup-store.md
-          - docs/formats/clock.md
-          - docs/formats/cluster-log.md
-          - docs/formats/contents.md
-          - docs/formats/fix-notes.md
-          - docs/formats/records.md
-          - docs/formats/history.md
-          - docs/formats/journal.md
-          - docs/formats/keys.md
-          - docs/formats/snapshot.md
-          - docs/formats/tapes.md
+          - Overview: docs/reference/formats/README.md
+          - docs/reference/formats/audit.md
+          - docs/reference/formats/backup.md
+          - docs/reference/formats/backup-store.md
+          - docs/reference/formats/clock.md
+          - docs/reference/formats/cluster-log.md
+          - docs/reference/formats/contents.md
+          - docs/reference/formats/fix-notes.md
+          - docs/reference/formats/records.md
+          - docs/reference/formats/history.md
+          - docs/reference/formats/journal.md
+          - docs/reference/formats/keys.md
+          - docs/reference/formats/snapshot.md
+          - docs/reference/formats/tapes.md
   - Develop:
       - ARCHITECTURE.md
       - CONTRIBUTING.md
-      - docs/building.md
-      - docs/simulation.md
-      - docs/library.md
-      - docs/third-party.md
+      - docs/internals/building.md
+      - docs/internals/simulation.md
+      - docs/trade/library.md
+      - docs/reference/third-party.md
       - Design decisions:
-          - Overview: docs/adr/README.md
-          - docs/adr/0001-one-schema-for-log-and-wire.md
-          - docs/adr/0002-engine-memory-in-pools-and-forked-snapshots.md
-          - docs/adr/0003-group-commit-and-torn-tail-versus-corruption.md
-          - docs/adr/0004-adaptive-radix-tree-as-price-index.md
-          - docs/adr/0005-rounding-of-money.md
-          - docs/adr/0006-aeron-cluster-inside-the-process.md
-          - docs/adr/0007-a-backup-is-a-data-directory.md
-          - docs/adr/0008-entries-carry-their-own-checksum.md
-          - docs/adr/0009-threads-sleep-and-memory-comes-with-use.md
-          - docs/adr/0010-a-node-in-doubt-has-a-vote-floor.md
-          - docs/adr/0011-history-packs-rows-into-blocks.md
-          - docs/adr/0012-custody-is-engine-state-on-one-cluster.md
-          - docs/adr/0013-a-fence-by-default-and-a-lease-on-request.md
-          - docs/adr/0014-fix-sequence-numbers-are-a-function-of-the-log.md
-          - docs/adr/0015-every-loss-begins-a-timeline.md
-          - docs/adr/0016-identity-and-the-map-live-in-the-log.md
-          - docs/adr/0017-each-member-takes-its-own-snapshots.md
-          - docs/adr/0018-events-are-replayed.md
-          - docs/adr/0019-closed-orders-are-written-once.md
+          - Overview: docs/internals/adr/README.md
+          - docs/internals/adr/0001-one-schema-for-log-and-wire.md
+          - docs/internals/adr/0002-engine-memory-in-pools-and-forked-snapshots.md
+          - docs/internals/adr/0003-group-commit-and-torn-tail-versus-corruption.md
+          - docs/internals/adr/0004-adaptive-radix-tree-as-price-index.md
+          - docs/internals/adr/0005-rounding-of-money.md
+          - docs/internals/adr/0006-aeron-cluster-inside-the-process.md
+          - docs/internals/adr/0007-a-backup-is-a-data-directory.md
+          - docs/internals/adr/0008-entries-carry-their-own-checksum.md
+          - docs/internals/adr/0009-threads-sleep-and-memory-comes-with-use.md
+          - docs/internals/adr/0010-a-node-in-doubt-has-a-vote-floor.md
+          - docs/internals/adr/0011-history-packs-rows-into-blocks.md
+          - docs/internals/adr/0012-custody-is-engine-state-on-one-cluster.md
+          - docs/internals/adr/0013-a-fence-by-default-and-a-lease-on-request.md
+          - docs/internals/adr/0014-fix-sequence-numbers-are-a-function-of-the-log.md
+          - docs/internals/adr/0015-every-loss-begins-a-timeline.md
+          - docs/internals/adr/0016-identity-and-the-map-live-in-the-log.md
+          - docs/internals/adr/0017-each-member-takes-its-own-snapshots.md
+          - docs/internals/adr/0018-events-are-replayed.md
+          - docs/internals/adr/0019-closed-orders-are-written-once.md
   - 中文:
       - 简介: README.zh-CN.md
-      - docs/first-steps.zh-CN.md
+      - docs/learn/first-steps.zh-CN.md

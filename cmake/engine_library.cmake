@@ -1,4 +1,4 @@
-# Lockstep::engine: the engine as a shared library that exports only include/lockstep/engine.h (docs/library.md).
+# Lockstep::engine: the engine as a shared library that exports only include/lockstep/engine.h (docs/trade/library.md).
 # A shared library can keep the engine's symbols to itself, and is optimised as a whole whatever flags its user has.
 
 set(LOCKSTEP_ENGINE_FLAGS -O3)

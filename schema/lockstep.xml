@@ -513,7 +513,7 @@
       <validValue name="FORGOTTEN" description="The stream has ended, by a reset, by expiry, or to make room">11</validValue>
       <validValue name="COPY" description="Since rules 9. Numbered. A sub-account's ExecutionReport in a firm's drop copy (src/protocol/report_copy.h)">12</validValue>
     </enum>
-    <enum name="TimelineStepKind" encodingType="uint8" description="What a TimelineStep does: see Timelines in docs/matching.md">
+    <enum name="TimelineStepKind" encodingType="uint8" description="What a TimelineStep does: see Timelines in docs/reference/matching.md">
       <validValue name="NONE">0</validValue>
       <validValue name="BEGIN">1</validValue>
       <validValue name="RUN">2</validValue>
@@ -570,7 +570,7 @@
     <field name="timeInForce" id="8" type="TimeInForce"/>
     <field name="selfTradePrevention" id="9" type="SelfTradePrevention"/>
     <data name="clientOrderId" id="10" type="varString"/>
-    <data name="terms" id="11" type="varString" description="A record (docs/protocol-messages.md) for an order that is conditional, in a list, an iceberg or pegged; empty for other orders. Commands and the engine may omit an empty record with its length byte, but the gateway sends that byte"/>
+    <data name="terms" id="11" type="varString" description="A record (docs/reference/protocol-messages.md) for an order that is conditional, in a list, an iceberg or pegged; empty for other orders. Commands and the engine may omit an empty record with its length byte, but the gateway sends that byte"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="2" description="Cancels the order identified by orderId, origClientOrderId or both. If both are set, they must match">
     <field name="header" id="1" type="CommandHeader"/>
@@ -1843,7 +1843,7 @@
   </sbe:message>
 
   <!-- ============================== timelines ============================== -->
-  <sbe:message name="TimelineStep" id="39" description="Since rules 9. Starts a timeline after a loss, or repairs one difference. docs/matching.md lists the fields of each kind">
+  <sbe:message name="TimelineStep" id="39" description="Since rules 9. Starts a timeline after a loss, or repairs one difference. docs/reference/matching.md lists the fields of each kind">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="timeline" id="2" type="uint64"/>
     <field name="number" id="3" type="uint64"/>

@@ -4,7 +4,7 @@
     compare.py [--runs N] [--rules N] [--plot FILE.svg] [--baseline LOCKSTEP] LOCKSTEP [FLOW…]
 
 A flow is a name from bench/engine/tapes.py, or the file of a tape; the default is all names. The peers run the flows with one spot symbol.
-Prints a table for docs/benchmarks.md. All engines must produce the same trades, or the comparison fails. Needs g++, a JDK and
+Prints a table for docs/reference/benchmarks.md. All engines must produce the same trades, or the comparison fails. Needs g++, a JDK and
 Maven, and ../shared/tools/flow for the flat array.
 """
 

@@ -1,5 +1,6 @@
 // The exchange's matching engine, inside your own program: spot markets, with or without balances.
-// Link with Lockstep::engine. docs/library.md has an introduction, and docs/matching.md the rules.
+// Link with Lockstep::engine. docs/trade/library.md has an introduction, and
+// docs/reference/matching.md the rules.
 //
 // Units: all numbers are integers. A price counts 10^-price_decimals of the quote asset, a quantity
 // 10^-quantity_decimals of the base asset, and an amount 10^-decimals of its asset. You choose the ids

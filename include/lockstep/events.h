@@ -1,5 +1,5 @@
 // The event stream: every committed event of one cluster, exactly once, from a cursor.
-// docs/events.md describes the stream, and what to do after each outcome.
+// docs/trade/events.md describes the stream, and what to do after each outcome.
 //
 // Use: construct a Reader and call Next in a loop. Store each complete page together with its cursor.
 // Threads: one at a time for a Reader; the other types are values.
@@ -147,7 +147,8 @@ struct Payment {
   std::string client_id;
 };
 
-// A row of the ledger (docs/ledger.md) that follows neither from a trade nor from a position.
+// A row of the ledger (docs/operate/ledger.md) that follows neither from a trade nor from a
+// position.
 struct Posting {
   std::uint64_t account = 0;  // 0: a house book
   std::uint64_t reference = 0;
@@ -175,7 +176,7 @@ struct Migration {
   std::string cluster;  // where the symbol continues, or where it came from
 };
 
-// The cluster continues after it may have lost entries (docs/timelines.md).
+// The cluster continues after it may have lost entries (docs/recover/timelines.md).
 struct Timeline {
   std::uint64_t timeline = 0;
   std::int64_t lost_after = 0;  // a log position

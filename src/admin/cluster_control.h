@@ -13,7 +13,7 @@
 
 namespace lockstep {
 
-// The committed log, for a standby or a continuous backup (docs/formats/backup.md).
+// The committed log, for a standby or a continuous backup (docs/reference/formats/backup.md).
 class LogService {
  public:
   virtual ~LogService() = default;
@@ -56,7 +56,7 @@ class ClusterControl {
   // fetch a backup. `operators` outlives this object.
   [[nodiscard]] virtual const KeyStore& TrustedKeys(const KeyStore& operators) = 0;
 
-  // ---- backups of this node's data (docs/formats/backup.md) ----
+  // ---- backups of this node's data (docs/reference/formats/backup.md) ----
   // Starts a backup. kUnavailable: another backup is being fetched.
   [[nodiscard]] virtual Status BeginBackup() = 0;
   // {"state": NONE, MAKING, READY or FAILED, "reason": …, "manifest": …}

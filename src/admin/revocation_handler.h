@@ -2,7 +2,7 @@
 //
 //   POST /node/v1/revocation  key=…  signed, kPermissionAdmin, audited
 //
-// docs/auth.md says when an operator needs this.
+// docs/operate/auth.md says when an operator needs this.
 //
 // Lifetime: the loop and the keys outlive the handler.
 // Threads: the loop thread; the first revocation starts a separate thread for disk writes.

@@ -1,4 +1,4 @@
-// lockstep auth: runs the Auth service and manages its users and keys. See docs/auth.md.
+// lockstep auth: runs the Auth service and manages its users and keys. See docs/operate/auth.md.
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <cstdio>

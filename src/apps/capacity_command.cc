@@ -1,5 +1,5 @@
 // lockstep capacity: estimates how many machines a load needs, and forecasts when limits will be
-// reached. See docs/capacity.md.
+// reached. See docs/operate/capacity.md.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>

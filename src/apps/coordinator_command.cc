@@ -1,4 +1,4 @@
-// lockstep coordinator: tracks which cluster owns which symbol. See docs/clusters.md.
+// lockstep coordinator: tracks which cluster owns which symbol. See docs/operate/clusters.md.
 #include <CLI/CLI.hpp>
 #include <memory>
 

@@ -1,5 +1,5 @@
 // lockstep doctor: checks a machine or a cluster before it goes live, and recommends changes. See
-// docs/operations.md.
+// docs/operate/operations.md.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>

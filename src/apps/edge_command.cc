@@ -1,4 +1,4 @@
-// lockstep edge: one address in front of several clusters. See docs/clusters.md.
+// lockstep edge: one address in front of several clusters. See docs/operate/clusters.md.
 #include <CLI/CLI.hpp>
 #include <cstddef>
 #include <memory>

@@ -1,4 +1,4 @@
-// lockstep events: prints a cluster's event stream. See docs/events.md.
+// lockstep events: prints a cluster's event stream. See docs/trade/events.md.
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <cstdio>

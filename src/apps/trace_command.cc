@@ -1,5 +1,5 @@
 // lockstep trace: shows a request's latency breakdown.
-// See docs/operations.md, "Follow one request".
+// See docs/operate/operations.md, "Follow one request".
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <rapidjson/document.h>

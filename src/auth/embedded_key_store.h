@@ -1,8 +1,8 @@
 // The API keys of one exchange, in a sealed file of its data directory.
 //
-// Shape: DIR/keys.sealed (sealed_file.h), sealed with DIR/master.key; docs/formats/keys.md
-// describes the bytes. In memory, the keys are an immutable table. Each change replaces the whole
-// table, so Find only copies one pointer.
+// Shape: DIR/keys.sealed (sealed_file.h), sealed with DIR/master.key;
+// docs/reference/formats/keys.md describes the bytes. In memory, the keys are an immutable table.
+// Each change replaces the whole table, so Find only copies one pointer.
 // Threads: any thread may call Find and generation; the other methods need one caller at a time.
 #pragma once
 

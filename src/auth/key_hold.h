@@ -1,5 +1,5 @@
 // Holds back the Auth service's keys and tokens after a start, until lost revocations have returned
-// (docs/timelines.md).
+// (docs/recover/timelines.md).
 //
 // The Coordinator or an operator ends the hold, with a key that may be among those. So their requests
 // carry a pass, which only a process with the feed's secret can compute.

@@ -1,8 +1,8 @@
 // How a server reports to its operator: LogWarning("history", "{} is missing", path).
 //
 // Arguments may contain users' text. Messages with the same format count as repeats, except that
-// the format "{}" compares the text. docs/logging.md says what each level means.
-// The SDK does not link fmt, so its folders call WriteLog. The engine logs nothing.
+// the format "{}" compares the text. docs/operate/operations.md#log-messages says what each level
+// means. The SDK does not link fmt, so its folders call WriteLog. The engine logs nothing.
 // Threads: any. A call blocks while stderr does.
 #pragma once
 

@@ -98,8 +98,9 @@ class CommandBuilder {
 
   // The id of the last command built.
   [[nodiscard]] RequestId last_request_id() const { return request_id_; }
-  // From now on, order commands are sequenced requests (docs/protocol.md, "Exactly once"). The
-  // caller reports the end of each one: RecordResponse, or RecordUnknown if it gives up waiting.
+  // From now on, order commands are sequenced requests (docs/trade/protocol.md, "Exactly once").
+  // The caller reports the end of each one: RecordResponse, or RecordUnknown if it gives up
+  // waiting.
   void UseSequencedIds();
   void RecordResponse(const RequestId& id);
   void RecordUnknown(const RequestId& id);

@@ -1,4 +1,4 @@
-// Allocates the ids of a client's sequenced requests (docs/protocol.md, "Exactly once").
+// Allocates the ids of a client's sequenced requests (docs/trade/protocol.md, "Exactly once").
 //
 // A series can have 128 requests in flight; more requests start further series. An unused series
 // costs the client 48 bytes, and the exchange forgets it after 120 s.

@@ -1,5 +1,5 @@
 // The matching engine: order books, balances and positions, as a pure function of the log.
-// docs/matching.md describes its rules.
+// docs/reference/matching.md describes its rules.
 //
 // Shape: memory is one mapping, sized from EngineLimits at construction. Later the engine allocates
 // only when the log sets larger pools, lists the first perpetual contract or commits records.

@@ -1,5 +1,5 @@
-// Responds to queries, and writes the image of the state: §9 of docs/matching.md. Changes no
-// replicated state.
+// Responds to queries, and writes the image of the state: §9 of docs/reference/matching.md. Changes
+// no replicated state.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,5 @@
-// The JSON members of the lines that gateways write to the audit log (docs/formats/audit.md).
+// The JSON members of the lines that gateways write to the audit log
+// (docs/reference/formats/audit.md).
 #pragma once
 
 #include <cstdint>

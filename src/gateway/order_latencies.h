@@ -1,5 +1,5 @@
 // Latency metrics for orders, cancels and amends in this process, computed from the timestamps that
-// their events carry (docs/protocol.md).
+// their events carry (docs/trade/protocol.md).
 //
 // Cost: two histogram updates per log entry, and two per distinct receive time in that entry.
 // Commands received together are recorded together.

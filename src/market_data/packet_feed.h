@@ -1,5 +1,5 @@
 // Packs the book changes, states and mark prices of all symbols into the numbered packets of the UDP feed.
-// docs/udp-feed.md describes what a receiver sees.
+// docs/trade/udp-feed.md describes what a receiver sees.
 //
 // Shape: a packet is a FeedPacket and the messages that it counts, each with its framing header.
 // Every packet is stored before it is sent, so a receiver can always ask for one that it missed.

@@ -1,5 +1,6 @@
 // Deposits, withdrawals and their terms, as the engine, history and the gateways share them.
-// docs/custody.md describes the protocol. Snapshots and history store these records byte for byte.
+// docs/operate/custody.md describes the protocol. Snapshots and history store these records byte
+// for byte.
 #pragma once
 
 #include <algorithm>

@@ -151,7 +151,8 @@ class EntryReader {
 };
 
 // The halting entry has no commands, and a batch sequence that no sequencer reaches. The log never
-// stores it: readers substitute it for an entry whose timed work crashes (docs/matching.md §24).
+// stores it: readers substitute it for an entry whose timed work crashes
+// (docs/reference/matching.md §24).
 inline constexpr std::uint64_t kHaltingBatch = UINT64_MAX;
 
 [[nodiscard]] inline std::span<const std::byte> HaltingEntry() {

@@ -1,5 +1,5 @@
 // The trailing record with which a gateway puts a command under the rule of two operators:
-// docs/matching.md, "A second operator".
+// docs/reference/matching.md, "A second operator".
 #pragma once
 
 #include <cstdint>

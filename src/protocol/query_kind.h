@@ -1,4 +1,4 @@
-// The values of Query's `kind` field. docs/matching.md describes the response to each.
+// The values of Query's `kind` field. docs/reference/matching.md describes the response to each.
 #pragma once
 
 #include <cstdint>

@@ -80,7 +80,7 @@ struct SymbolInfo {
   }
 };
 
-// The fees for accounts that have traded at least `volume`. See §17 of docs/matching.md.
+// The fees for accounts that have traded at least `volume`. See §17 of docs/reference/matching.md.
 struct FeeTierInfo {
   int tier = 0;
   AssetInfo asset;          // the asset that volume is measured in

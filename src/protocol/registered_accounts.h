@@ -1,6 +1,6 @@
 // How a gateway tells the engine that the Auth service has registered an account. The engine then
-// needs no row for the account until it has something to store: docs/matching.md, "Registered
-// accounts".
+// needs no row for the account until it has something to store: docs/reference/matching.md,
+// "Registered accounts".
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Tracks the outstanding sequence numbers in one series of sequenced requests (docs/protocol.md,
-// "Exactly once").
+// Tracks the outstanding sequence numbers in one series of sequenced requests
+// (docs/trade/protocol.md, "Exactly once").
 //
 // The engine remembers the last 128 numbers of a series, so a request can be retried only until a
 // number 128 higher is used. The client and the gateway use this class to stay within that window.

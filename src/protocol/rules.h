@@ -51,7 +51,8 @@ inline constexpr std::uint32_t kRulesOfMarginCalls = 7;
 inline constexpr std::uint32_t kRulesOfOpenNotional = 7;    // reports carry open order notional
 inline constexpr std::uint32_t kRulesOfPositionTotals = 7;  // positions accumulate realised PnL
 
-// No account can withdraw funds that were never deposited: the safeguards of docs/solvency.md.
+// No account can withdraw funds that were never deposited: the safeguards of
+// docs/internals/solvency.md.
 inline constexpr std::uint32_t kRulesOfSolvency = 8;
 // In contracts: trailing stops, pegs, expiry dates, price protection, post-only stops, stops that
 // end with their position, a countdown per contract, and replacements that cancel their order.

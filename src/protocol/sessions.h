@@ -1,9 +1,9 @@
 // Durable sessions: the command SessionStep and the event SessionEvent, as plain structs.
 //
 // Both sequence numbers of such a session are a function of the log ("Durable sessions" in
-// docs/matching.md). The engine knows nothing of FIX: it numbers the gateway's notes without reading
-// them. A session's outgoing messages are its numbered SessionEvents and the sequenced events of
-// its account.
+// docs/reference/matching.md). The engine knows nothing of FIX: it numbers the gateway's notes
+// without reading them. A session's outgoing messages are its numbered SessionEvents and the
+// sequenced events of its account.
 #pragma once
 
 #include <cstddef>

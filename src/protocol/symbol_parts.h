@@ -1,5 +1,5 @@
 // The records that describe a symbol migrating to another cluster, as carried by SymbolPart,
-// ImportChunk and ImportAhead (docs/matching.md).
+// ImportChunk and ImportAhead (docs/reference/matching.md).
 //
 // Clusters on different versions may exchange these records, so their layout never changes. New
 // fields use reserved bytes, which are 0. Fields are little-endian. The first byte is the kind.
@@ -254,8 +254,8 @@ struct MigratedRequest {
 };
 static_assert(sizeof(MigratedRequest) == kSymbolPartBytes);
 
-// A fragment of a history row (docs/formats/history.md). A row's fragments are consecutive. Joined,
-// they hold the length of the row's name (1 byte), the name and the record.
+// A fragment of a history row (docs/reference/formats/history.md). A row's fragments are
+// consecutive. Joined, they hold the length of the row's name (1 byte), the name and the record.
 struct MigratedHistory {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kHistory;
   static constexpr std::size_t kMaxBytes = 152;

@@ -1,5 +1,5 @@
 // Definitions that the log, gateways and Coordinators share for transferring funds between
-// clusters: docs/matching.md, "Transfers between clusters".
+// clusters: docs/reference/matching.md, "Transfers between clusters".
 #pragma once
 
 #include <cstddef>

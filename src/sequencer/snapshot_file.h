@@ -1,4 +1,5 @@
-// Reads and writes snapshot files. All sequencers use the same format: docs/formats/snapshot.md.
+// Reads and writes snapshot files. All sequencers use the same format:
+// docs/reference/formats/snapshot.md.
 //
 // Shape, little-endian:
 // - header: 64 bytes

@@ -49,9 +49,9 @@ Wording WordingOf(MovesValue moves) {
     case MovesValue::kNever:
       return {"never", "no"};
     case MovesValue::kCounted:
-      return {"counted", "[counted](admin.md#two-operators)"};
+      return {"counted", "[counted](../operate/admin.md#two-operators)"};
     case MovesValue::kUncounted:
-      return {"uncounted", "[two operators](admin.md#two-operators)"};
+      return {"uncounted", "[two operators](../operate/admin.md#two-operators)"};
   }
   return {};
 }
@@ -87,7 +87,7 @@ std::string ReplaceAll(std::string_view text, const char* pattern, const char* r
   return std::regex_replace(std::string(text), std::regex(pattern), replacement);
 }
 
-// ---- docs/openapi-admin.yaml ----
+// ---- docs/reference/openapi-admin.yaml ----
 
 std::string YamlText(std::string_view text) { return "'" + ReplaceAll(text, "'", "''") + "'"; }
 
@@ -176,7 +176,7 @@ std::string PathsYaml() {
   return yaml;
 }
 
-// ---- docs/admin.md ----
+// ---- docs/operate/admin.md ----
 
 // "[status (ACTIVE, DISABLED)]"
 std::string ParameterMarkdown(const AdminParameter& parameter) {
@@ -226,12 +226,12 @@ void ExpectGenerated(const std::string& name, std::string_view begin, std::strin
 }
 
 TEST(AdminDoc, TheSpecificationHasTheTablesEndpoints) {
-  ExpectGenerated("docs/openapi-admin.yaml", "  # begin generated paths\n",
+  ExpectGenerated("docs/reference/openapi-admin.yaml", "  # begin generated paths\n",
                   "  # end generated paths\n", PathsYaml());
 }
 
 TEST(AdminDoc, TheManualHasTheTablesEndpoints) {
-  ExpectGenerated("docs/admin.md", "<!-- begin endpoints -->\n", "<!-- end endpoints -->\n",
+  ExpectGenerated("docs/operate/admin.md", "<!-- begin endpoints -->\n", "<!-- end endpoints -->\n",
                   EndpointsMarkdown());
 }
 

@@ -1,4 +1,4 @@
-"""A small blocking client of the binary protocol. Its messages are the samples of docs/protocol-messages.md, with changed fields."""
+"""A small blocking client of the binary protocol. Its messages are the samples of docs/reference/protocol-messages.md, with changed fields."""
 
 import contextlib
 import dataclasses
@@ -13,8 +13,8 @@ import time
 from documents import ROOT
 from local_processes import TIMEOUT_S
 
-MANUAL = (ROOT / "docs/protocol.md").read_text()
-LAYOUTS = (ROOT / "docs/protocol-messages.md").read_text()
+MANUAL = (ROOT / "docs/trade/protocol.md").read_text()
+LAYOUTS = (ROOT / "docs/reference/protocol-messages.md").read_text()
 REQUEST_ID = slice(30, 46)
 
 

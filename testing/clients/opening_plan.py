@@ -1,4 +1,4 @@
-"""An independent implementation of an import's plan and of the hash of a one-time code, from docs/import.md and docs/openapi-auth.yaml."""
+"""An independent implementation of an import's plan and of the hash of a one-time code, from docs/operate/import.md and docs/reference/openapi-auth.yaml."""
 
 import hashlib
 

@@ -1,4 +1,4 @@
-"""Every request of every port, as the manual lists them, and what docs/permissions.md says that each one needs.
+"""Every request of every port, as the manual lists them, and what docs/reference/permissions.md says that each one needs.
 
 A port yields attempts. Their parameters are real, so that a request that gets past a missing check does harm."""
 
@@ -22,7 +22,7 @@ from local_processes import TIMEOUT_S
 from rest import Rest
 
 PERMISSIONS = ("READ", "TRADE", "TRANSFER", "WITHDRAW", "FEED")
-MANUAL = (ROOT / "docs/permissions.md").read_text()
+MANUAL = (ROOT / "docs/reference/permissions.md").read_text()
 OWN_QUERIES = (1, 2, 3, 4, 5, 6, 10)  # the kinds that a client may send
 SOURCES = (f"127.1.{high}.{low}" for high in range(250) for low in range(1, 250))  # each has its own rate limit
 
@@ -34,7 +34,7 @@ def needs(section, request):
         if any(fnmatch.fnmatchcase(name, pattern) for name in (request, request.replace("/coordinator/", "/admin/")) for pattern in re.findall("`(.*?)`", patterns)):
             found = set(re.findall("|".join(PERMISSIONS + ROLES), need))
             return found | {"ADMIN"} if found and section == "Operators' API" else found
-    raise AssertionError(f"docs/permissions.md has no row for {request}")
+    raise AssertionError(f"docs/reference/permissions.md has no row for {request}")
 
 
 @dataclasses.dataclass(frozen=True)

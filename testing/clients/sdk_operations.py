@@ -26,7 +26,7 @@ class Operation:
 
     @property
     def name(self):
-        """As in docs/binance-differences.md: "GET /fapi/v1/order", or "futures order.status"."""
+        """As in docs/trade/binance-differences.md: "GET /fapi/v1/order", or "futures order.status"."""
         return f"{self.verb or self.market} {self.target}"
 
 

@@ -1,4 +1,4 @@
-"""Runs unmodified QuickFIX and QuickFIX/J (quickfix/README.md) with the configuration that docs/fix.md prints."""
+"""Runs unmodified QuickFIX and QuickFIX/J (quickfix/README.md) with the configuration that docs/trade/fix.md prints."""
 
 import os
 import pathlib
@@ -14,7 +14,7 @@ import pytest
 from exchange import ROOT
 from fix_client import TIMEOUT_S, Message, frame, pairs_of, unique_name
 
-MANUAL = ROOT / "docs/fix.md"
+MANUAL = ROOT / "docs/trade/fix.md"
 OUR_DICTIONARY = ROOT / "schema/fix/lockstep-fix44.xml"
 STOCK_DICTIONARY = ROOT / os.environ.get("LOCKSTEP_SHARED_DIR", "../shared") / "data/fix/FIX44.xml"
 BUILT = ROOT / "build/clients"

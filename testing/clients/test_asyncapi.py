@@ -1,4 +1,4 @@
-"""Compares docs/asyncapi.yaml with the running exchange: every stream, every method of the
+"""Compares docs/reference/asyncapi.yaml with the running exchange: every stream, every method of the
 WebSocket API, and every event of the user data stream."""
 
 import itertools

@@ -30,7 +30,7 @@ def clusters():
 
 
 def test_coordinator_responses_match_their_schemas(clusters):
-    validate(OPENAPI_COORDINATOR, base_uri=(ROOT / "docs/openapi-coordinator.yaml").as_uri())
+    validate(OPENAPI_COORDINATOR, base_uri=(ROOT / "docs/reference/openapi-coordinator.yaml").as_uri())
     for path in ("map", "nodes", "exchangeInfo", "moves"):
         response = requests.get(f"http://{clusters.coordinator}/coordinator/v1/{path}", timeout=5)
         documented = OPENAPI_COORDINATOR["paths"][f"/coordinator/v1/{path}"]["get"]["responses"]["200"]

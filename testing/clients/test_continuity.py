@@ -1,4 +1,4 @@
-"""A production exchange loses a host, is rebuilt from its backups, and moves its records into the log, as docs/production.md says.
+"""A production exchange loses a host, is rebuilt from its backups, and moves its records into the log, as docs/operate/production.md says.
 
 LOCKSTEP_CONTINUITY_FULL loses every host in both ways, and gives the other tests three members instead of one."""
 

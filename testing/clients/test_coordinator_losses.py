@@ -97,7 +97,7 @@ def test_a_cluster_that_agrees_goes_on_and_one_that_differs_waits_for_the_operat
                           (header + "withdrawal;1798761234567890;7;USDT;1,5;tx\n", "rounded"), (header + "deposit;d1;7;USDT;1;;PLAY\n" * 2, "listed twice")):
         (tmp_path / "record.csv").write_text(text)
         assert problem in venue.run(f"reconcile --apply --custody {tmp_path}/record.csv", 2).stderr
-    example = re.search(r"^    kind,id,.*?\n\n", (ROOT / "docs/timelines.md").read_text(), re.DOTALL | re.MULTILINE)[0]
+    example = re.search(r"^    kind,id,.*?\n\n", (ROOT / "docs/recover/timelines.md").read_text(), re.DOTALL | re.MULTILINE)[0]
     (tmp_path / "record.csv").write_text(textwrap.dedent(example))
     assert "lacks deposit 0x9e4b" in venue.run(f"reconcile --custody {tmp_path}/record.csv", 1).stdout
     assert venue.holds(7) == [100, 30] and not venue.trades()

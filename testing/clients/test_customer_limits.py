@@ -1,4 +1,4 @@
-"""The limits of [customers] on real ports (docs/rate-limits.md)."""
+"""The limits of [customers] on real ports (docs/trade/rate-limits.md)."""
 
 import contextlib
 import json

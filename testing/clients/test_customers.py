@@ -215,7 +215,7 @@ def test_a_shortfall_restricts_the_customer_on_all_clusters_even_if_no_coordinat
     assert erin.order_everywhere() == {400}
     assert {float(row["locked"]) for wallet in erin.wallets for row in venue.account(*wallet)["balances"]} == {0}
 
-    # As docs/custody.md collects the customer's other funds.
+    # As docs/operate/custody.md collects the customer's other funds.
     venue.run(f"withdraw {erin.main} USDT 1000 --source 6 --number 2 --cluster A")
     venue.run(f"deposit {erin.sub} USDT 1000 --source 6 --number 2 --cluster B")
     assert "shortfall=3400" in venue.run(f"custody reverse {lost}", "CUSTODY").stdout

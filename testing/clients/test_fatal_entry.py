@@ -1,4 +1,4 @@
-"""Follows "An entry that stops every node" in docs/operations.md, with a program that crashes on certain client order ids, or in timed work."""
+"""Follows "An entry that stops every node" in docs/operate/operations.md, with a program that crashes on certain client order ids, or in timed work."""
 
 import contextlib
 import json

@@ -1,4 +1,4 @@
-"""The order state change matrices of FIX 4.4, as docs/fix-order-states.md lists them, and other requests whose response has an OrdStatus.
+"""The order state change matrices of FIX 4.4, as docs/trade/fix.md#order-states lists them, and other requests whose response has an OrdStatus.
 
 A line is an action, then ">" and all messages that it causes, separated by commas. "G Y,X 38=8" is a replace with ClOrdID Y and OrigClOrdID X.
 Requests that "+" joins are sent back to back. An order buys 10 at 100 unless it says otherwise. "sell 2" is another account's order."""

@@ -1,4 +1,4 @@
-"""The FIX ports as docs/fix-operations.md describes them: Logons, keys, limits, settings, shutdown and the end of a tenure."""
+"""The FIX ports as docs/operate/fix-operations.md describes them: Logons, keys, limits, settings, shutdown and the end of a tenure."""
 
 import concurrent.futures
 import contextlib

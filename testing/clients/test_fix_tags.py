@@ -1,4 +1,4 @@
-"""Every tag that FIX 4.4 allows in a request is accepted or refused by name, as docs/fix-tags.md says."""
+"""Every tag that FIX 4.4 allows in a request is accepted or refused by name, as docs/reference/fix-tags.md says."""
 
 import re
 import runpy
@@ -11,7 +11,7 @@ from fix_exchange import FixExchange
 TABLES = runpy.run_path(ROOT / "cmake/fix_tables.py")
 STANDARD = TABLES["read_table"](ROOT / "schema/fix/fix44.txt")
 OURS = TABLES["read_xml"](ROOT / "schema/fix/lockstep-fix44.xml")
-PAGE = (ROOT / "docs/fix-tags.md").read_text().partition("## Tags that are checked")[2].partition("## Tags that are refused")[0]
+PAGE = (ROOT / "docs/reference/fix-tags.md").read_text().partition("## Tags that are checked")[2].partition("## Tags that are refused")[0]
 ACCEPTED = {int(tag) for name, tag in re.findall(r"(\w+) \((\d+)\)", PAGE) if STANDARD.fields[int(tag)].name == name}
 TRUE_VALUES = {1: 1, 15: "USDT", 120: "USDT", 167: "FOR"}
 SAMPLES = {"BOOLEAN": "Y", "UTCTIMESTAMP": "20300101-00:00:00", "LOCALMKTDATE": "20300101", "MONTHYEAR": "203001", "DATA": "a\x01b", "LENGTH": 3}

@@ -74,7 +74,7 @@ def crc_remainders():
 
 
 def with_checksum(frame):
-    """Completes a journal frame: docs/formats/journal.md."""
+    """Completes a journal frame: docs/reference/formats/journal.md."""
     crc, remainders = 0xFFFFFFFF, crc_remainders()
     for byte in frame:
         crc = remainders[crc & 255 ^ byte] ^ crc >> 8

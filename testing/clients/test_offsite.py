@@ -1,4 +1,4 @@
-"""Payments wait for the standby or the backup store, and orders do not: docs/offsite.md. LOCKSTEP_OFFSITE_ALL adds the slower cases."""
+"""Payments wait for the standby or the backup store, and orders do not: docs/recover/standby.md#payments-wait. LOCKSTEP_OFFSITE_ALL adds the slower cases."""
 
 import itertools
 import json

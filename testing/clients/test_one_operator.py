@@ -1,4 +1,4 @@
-"""The promise of docs/admin.md, "Two operators": one operator and a friend never gain more than the threshold in a day, and the money in the exchange
+"""The promise of docs/operate/admin.md, "Two operators": one operator and a friend never gain more than the threshold in a day, and the money in the exchange
 grows by no more.
 
 The test knows no rule. It takes every action from the specifications, which the table of routes generates, and every message of the binary port.

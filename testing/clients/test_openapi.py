@@ -1,4 +1,4 @@
-"""Compares docs/openapi.yaml with the running exchange: every operation with every parameter, and
+"""Compares docs/reference/openapi.yaml with the running exchange: every operation with every parameter, and
 every response with its schema."""
 
 import functools

@@ -1,4 +1,4 @@
-"""Compares docs/openapi-admin.yaml with the running exchange: every operation with every parameter,
+"""Compares docs/reference/openapi-admin.yaml with the running exchange: every operation with every parameter,
 and every response with its schema. No operation may read a parameter that the document lacks."""
 
 import base64

@@ -1,4 +1,4 @@
-"""Compares docs/openapi-auth.yaml with the running Auth service: every operation with every field,
+"""Compares docs/reference/openapi-auth.yaml with the running Auth service: every operation with every field,
 and every response with its schema. Also verifies tokens with an independent library."""
 
 import base64

@@ -1,4 +1,4 @@
-"""Compares docs/openapi-futures.yaml with the running exchange, as test_openapi.py does for spot."""
+"""Compares docs/reference/openapi-futures.yaml with the running exchange, as test_openapi.py does for spot."""
 
 import json
 import time
@@ -15,7 +15,7 @@ SYMBOL = "BTCUSDT"
 
 
 def test_the_document_is_valid_and_strict():
-    validate(OPENAPI_FUTURES, base_uri=(ROOT / "docs/openapi-futures.yaml").as_uri())
+    validate(OPENAPI_FUTURES, base_uri=(ROOT / "docs/reference/openapi-futures.yaml").as_uri())
     assert list(open_objects(OPENAPI_FUTURES)) == []
 
 

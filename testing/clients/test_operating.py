@@ -14,8 +14,8 @@ from exchange import LOCKSTEP, Exchange
 from test_readme import ELLIPSIS, without_values
 
 TRANSCRIPTS = {  # document: (heading above the commands, command prompt)
-    "docs/exchange.md": ("## Operate\n", "build/release/lockstep admin --keys data/dev-keys.json "),
-    "docs/admin.md": ("## The first minute\n", "$ admin "),
+    "docs/operate/exchange.md": ("## Operate\n", "build/release/lockstep admin --keys data/dev-keys.json "),
+    "docs/operate/admin.md": ("## The first minute\n", "$ admin "),
 }
 
 
@@ -58,7 +58,7 @@ def test_the_metrics_page_has_what_an_exchange_serves():
     assert exchange.stop() == 0
     families = re.findall(r"# HELP (\w+) (.*)\n# TYPE \w+ (\w+)\n([^#\n].*)?", served)
     assert len(families) == served.count("# TYPE") > 100
-    rows = (ROOT / "docs/metrics.md").read_text().replace("`", "").splitlines()
+    rows = (ROOT / "docs/reference/metrics.md").read_text().replace("`", "").splitlines()
     for name, meaning, kind, sample in families:
         labels = ", ".join(sorted(set(re.findall(r'(\w+)="', sample)) - {"le"})) if sample else ".*"  # a family without a series shows no labels
         assert any(re.fullmatch(rf"\| {name} \| {kind} \| {labels} \| {re.escape(meaning)} \|", row) for row in rows), name

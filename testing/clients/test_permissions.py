@@ -1,4 +1,4 @@
-"""Tries every request on every port with every kind of credential, and compares the outcome with docs/permissions.md.
+"""Tries every request on every port with every kind of credential, and compares the outcome with docs/reference/permissions.md.
 
 The tests share one exchange, and the last one sends what is allowed, which leaves nothing intact."""
 
@@ -20,7 +20,7 @@ from test_openapi_auth import PASSWORD
 
 CUSTOMER_PORTS = ("REST", "WebSocket API", "binary", "standard FIX", "Binance's FIX", "edge", "edge's WebSocket API")
 PORTS = (*CUSTOMER_PORTS, "admin API", "cluster API", "Coordinator")
-# A Coordinator refuses these for everybody (docs/clusters.md).
+# A Coordinator refuses these for everybody (docs/operate/clusters.md).
 NOT_RELAYED = ("/account/fees", "/account/group", "/fees/tier", "/v1/fees", "/transfer", "/transfers", "/transfers/in", "/transfers/end",
                "/transfers/out", "/transfers/shortfalls", "/v1/terms", "/moves/step", "/moves/import")
 

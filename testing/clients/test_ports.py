@@ -1,4 +1,4 @@
-"""The table of docs/ports.md is true, and the same order gets the same verdict on every port. REST shows the effect of each request."""
+"""The table of docs/trade/ports.md is true, and the same order gets the same verdict on every port. REST shows the effect of each request."""
 
 import contextlib
 import itertools
@@ -21,7 +21,7 @@ from ports.venue import PortVenue
 from ports.web_ports import RestPort, WebSocketPort
 
 PORTS = {"REST": RestPort, "WebSocket": WebSocketPort, "binary": BinaryPort, "SDK": SdkPort, "FIX 4.4": FixPort, "Binance FIX": BinanceFixPort, "UDP": UdpPort}
-HEAD, *ROWS = ([cell.strip() for cell in line.split("|")] for line in re.findall(r"^\| ([^*].*)\|$", (ROOT / "docs/ports.md").read_text(), re.M))
+HEAD, *ROWS = ([cell.strip() for cell in line.split("|")] for line in re.findall(r"^\| ([^*].*)\|$", (ROOT / "docs/trade/ports.md").read_text(), re.M))
 TABLE = {row[0]: dict(zip(HEAD, row, strict=True)) for row in ROWS}
 NO_LIMIT = {"price": None, "timeInForce": None}
 MARKET = {"type": "MARKET"} | NO_LIMIT

@@ -14,7 +14,7 @@ from demo_process import running_demo
 from documents import ROOT
 from exchange import LOCKSTEP, ccxt_at, replaced
 
-PAGES = {"README.md": "README.zh-CN.md", "docs/first-steps.md": "docs/first-steps.zh-CN.md"}
+PAGES = {"README.md": "README.zh-CN.md", "docs/learn/first-steps.md": "docs/learn/first-steps.zh-CN.md"}
 ELLIPSIS = "…"
 DOCUMENTED_ADDRESS = "127.0.0.1:8080"
 
@@ -63,7 +63,7 @@ def test_the_code_prints_the_documented_output(demo, language, code, printed):
         assert re.fullmatch(pattern, without_values(line)), f"{line}\ndoes not match\n{expected}"
 
 
-@pytest.mark.parametrize("page, rows", [("README.md", 6), ("README.zh-CN.md", 6), ("docs/futures.md", 3)])
+@pytest.mark.parametrize("page, rows", [("README.md", 6), ("README.zh-CN.md", 6), ("docs/trade/futures.md", 3)])
 def test_the_tables_recommend_the_addresses_that_the_tests_use(page, rows):
     table = address_table(page)
     assert len(table) == rows
@@ -71,7 +71,7 @@ def test_the_tables_recommend_the_addresses_that_the_tests_use(page, rows):
 
 
 def test_the_freqtrade_recipe_prints_the_addresses_that_the_tests_use():
-    code = re.search(r"```sh\npython3 -c '(import ccxt.*?)'\n```", (ROOT / "docs/api.md").read_text(), re.DOTALL)[1]
+    code = re.search(r"```sh\npython3 -c '(import ccxt.*?)'\n```", (ROOT / "docs/trade/api.md").read_text(), re.DOTALL)[1]
     printed = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=True).stdout
     assert json.loads("{" + printed + "}")["ccxt_config"]["urls"]["api"] == replaced(ccxt.pro.binance().urls["api"], DOCUMENTED_ADDRESS)
 

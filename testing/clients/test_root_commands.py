@@ -23,8 +23,8 @@ def roots_files(directory):
 
 
 def documented(host, subcommand):
-    """Returns the arguments of the example in docs/backup.md, with this host's paths."""
-    line = re.search(rf"^    lockstep (cluster.* {subcommand} .*)$", (ROOT / "docs/backup.md").read_text(), re.MULTILINE)[1]
+    """Returns the arguments of the example in docs/recover/backup.md, with this host's paths."""
+    line = re.search(rf"^    lockstep (cluster.* {subcommand} .*)$", (ROOT / "docs/recover/backup.md").read_text(), re.MULTILINE)[1]
     places = {"10.0.0.1:8080": host.address, "operator.json": host.keys, "/etc/lockstep/node.toml": host.settings, "/var/lib/lockstep": host.data,
               "/backups/monday": host.directory / "backup", "/backups/seed": host.directory / "backup"}
     return [places.get(word, word) for word in shlex.split(line)]

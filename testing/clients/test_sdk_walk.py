@@ -1,5 +1,5 @@
 """Walks every REST endpoint, WebSocket API method, parameter and enum value of Binance's three Python SDKs on a running exchange.
-Whatever is not served must be in the table of docs/binance-differences.md, and the table must list nothing that is served.
+Whatever is not served must be in the table of docs/trade/binance-differences.md, and the table must list nothing that is served.
 
 A parameter is served if a sample that has it succeeds (sdk_samples.py), and fails with nonsense in its place. An enum value is served
 if it does not get the error of that nonsense. Each response must fit the SDK's model. Other tests check what each parameter does."""
@@ -27,7 +27,7 @@ from sdk_samples import ADDRESS, EXPECTED_ERRORS, SAMPLES, SYMBOL, usual
 from websockets.sync.client import connect
 
 NONSENSE = "?!"
-PAGE = "docs/binance-differences.md"
+PAGE = "docs/trade/binance-differences.md"
 # The table's outcomes that the walk checks, each with what the walk observes.
 OBSERVED_AS = {"refused": "refused", "ignored": "ignored", "not validated": "ignored", "other weight": "other weight", "other response": "other response"}
 

@@ -1,4 +1,4 @@
-"""A standby follows a real Cluster through crashes, a bad link and the loss of the main site (docs/standby.md)."""
+"""A standby follows a real Cluster through crashes, a bad link and the loss of the main site (docs/recover/standby.md)."""
 
 import json
 import pathlib
@@ -17,7 +17,7 @@ from websockets.sync.client import connect
 
 ORDER = {"symbol": "BTCUSDT", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.001", "price": "60000"}
 MARKET = ("/api/v3/historicalTrades?symbol=BTCUSDT&fromId=0", "/api/v3/trades?symbol=BTCUSDT", "/api/v3/depth?symbol=BTCUSDT")
-# A chunk's header after its checksum: docs/formats/backup.md.
+# A chunk's header after its checksum: docs/reference/formats/backup.md.
 HEADER = struct.Struct("<IIIQqqqqqQ")
 FIELDS = ("version", "compressed", "plain", "cluster", "start", "end", "time", "committed", "digest_position", "digest")
 

@@ -36,7 +36,7 @@ FUTURES = Market("/fapi/v1", "/fapi/v1/userTrades", "/fstream/market/ws")
 
 
 class RetryingRest(Rest):
-    """Resends the same bytes until it learns the outcome, as docs/api.md advises."""
+    """Resends the same bytes until it learns the outcome, as docs/trade/api.md advises."""
 
     retries = 0
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Builds the exchange of deploy/layout.toml as docs/production.md says, with the real package on booted hosts, and changes it under load.
+"""Builds the exchange of deploy/layout.toml as docs/operate/production.md says, with the real package on booted hosts, and changes it under load.
 
 PACKAGES names the directory with the .deb files. LOCKSTEP_LAYOUT_FULL adds a cluster and rotates every secret."""
 
@@ -54,7 +54,7 @@ class ChangingSite(Site):
             self.admin(f"deposit {trader.account} {asset} {10**7 if asset == 'USDT' else 100} --source 1 --number {number}")
 
     def rotate_auth_keys(self, hosts):
-        """Follows "Rotate the master key" in docs/auth.md, on the hosts of the Auth service."""
+        """Follows "Rotate the master key" in docs/operate/auth.md, on the hosts of the Auth service."""
         auth = "env $(cat /etc/lockstep/auth-home.env) lockstep auth --data /var/lib/lockstep-auth"
         self.operator.run("lockstep auth feed-secret master.key.next")
         for host in hosts:

@@ -1,4 +1,4 @@
-"""Booted hosts and an operator's machine, on which a test runs the commands of docs/production.md."""
+"""Booted hosts and an operator's machine, on which a test runs the commands of docs/operate/production.md."""
 
 import contextlib
 import json
@@ -24,7 +24,7 @@ CREATE, INSTALL, TRADE = "1. Create the bundles", "2. Install each host", "3. Op
 
 def commands(heading, block=0):
     """Returns a block of commands after a heading of the page."""
-    after = (ROOT / "docs/production.md").read_text().split(f"# {heading}\n")[1]
+    after = (ROOT / "docs/operate/production.md").read_text().split(f"# {heading}\n")[1]
     return re.findall(r"```sh\n(.*?)```", after, re.DOTALL)[block].splitlines()
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of docs/production.md with the real package, on hosts that boot systemd in private network namespaces.
+"""Runs the commands of docs/operate/production.md with the real package, on hosts that boot systemd in private network namespaces.
 
 PACKAGES names the directory with the .deb files."""
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Loses a site under load, and follows docs/second-site.md on booted hosts: only its commands run, and only its lines go into the layout file.
+"""Loses a site under load, and follows docs/recover/second-site.md on booted hosts: only its commands run, and only its lines go into the layout file.
 
 PACKAGES names the directory with the .deb files."""
 
@@ -16,7 +16,7 @@ from layout_test import WHOLE, ChangingSite
 from local_processes import ROOT, wait_until
 from production_site import commands, prepare_site
 
-PAGE = (ROOT / "docs/second-site.md").read_text()
+PAGE = (ROOT / "docs/recover/second-site.md").read_text()
 FIRST, GROWN, WITH_STANDBY, BACK = re.findall(r"```toml\n(.*?)```", PAGE, re.DOTALL)
 PROMOTE, RECONCILE, (PLAN, APPLY) = (block.replace("\\\n", "").splitlines() for block in re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL))
 TARGET_PAUSE_S = 15

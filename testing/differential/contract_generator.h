@@ -1,4 +1,4 @@
-// Random commands, weighted to exercise every rule of docs/futures-rules.md often: few accounts
+// Random commands, weighted to exercise every rule of docs/reference/futures-rules.md often: few accounts
 // with high leverage, thin books, price gaps, feed outages and a fast clock.
 //
 // Reads a model's state to find existing orders and positions.

@@ -1,4 +1,4 @@
-// Mixes custody commands and queries (docs/matching.md §20) into another generator's run: few
+// Mixes custody commands and queries (docs/reference/matching.md §20) into another generator's run: few
 // addresses and ids, small limits, late repeats, and days that pass quickly.
 //
 // Determinism: the same seed and the same responses give the same steps.

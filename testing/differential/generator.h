@@ -1,4 +1,4 @@
-// Random commands, weighted to exercise every rule of docs/matching.md often: few prices, few
+// Random commands, weighted to exercise every rule of docs/reference/matching.md often: few prices, few
 // accounts, small balances, repeated names and numbers, and occasional garbage.
 //
 // Reads a model's state to find existing orders.

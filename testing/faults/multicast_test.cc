@@ -1,5 +1,5 @@
 // Three nodes send their UDP feeds to one multicast group. A receiver that loses packets follows
-// docs/udp-feed.md, and each feed gives it the market's book.
+// docs/trade/udp-feed.md, and each feed gives it the market's book.
 
 #include <gtest/gtest.h>
 

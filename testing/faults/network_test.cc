@@ -119,7 +119,7 @@ TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsRestarts) {
   StopAndCompare();
 }
 
-// A measurement for docs/benchmarks.md.
+// A measurement for docs/reference/benchmarks.md.
 TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
   constexpr int kKills = 5;
   StartTraders(50);
@@ -142,7 +142,7 @@ TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
   StopAndCompare();
 }
 
-// A measurement for docs/benchmarks.md. An idle cluster has the fewest heartbeats to spare.
+// A measurement for docs/reference/benchmarks.md. An idle cluster has the fewest heartbeats to spare.
 TEST_F(FaultyNetworkTest, DISABLED_IdleElectionsByPacketLoss) {
   const auto term = [&] { return StatusOf(AwaitLeader()).value_or(NodeStatus()).term; };
   for (const int percent : {5, 10, 20, 30}) {

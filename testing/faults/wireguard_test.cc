@@ -1,4 +1,4 @@
-// A cluster moves into WireGuard as docs/wireguard.md says. Afterwards nothing passes between its
+// A cluster moves into WireGuard as docs/operate/network.md#wireguard says. Afterwards nothing passes between its
 // members outside the tunnel.
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// docs/matching.md §17.
+// docs/reference/matching.md §17.
 #include <algorithm>
 
 #include "base/limits.h"

@@ -1,4 +1,4 @@
-// docs/matching.md §7.
+// docs/reference/matching.md §7.
 #include <algorithm>
 #include <array>
 #include <cstddef>

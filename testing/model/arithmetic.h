@@ -1,4 +1,4 @@
-// The arithmetic of docs/matching.md §2 in 128 bits. A product that would overflow saturates at
+// The arithmetic of docs/reference/matching.md §2 in 128 bits. A product that would overflow saturates at
 // kHuge, which is above every limit.
 #pragma once
 

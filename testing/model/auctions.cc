@@ -1,4 +1,4 @@
-// docs/matching.md §16.
+// docs/reference/matching.md §16.
 #include <algorithm>
 #include <cstdlib>
 #include <set>

@@ -1,4 +1,4 @@
-// docs/futures-rules.md §2.
+// docs/reference/futures-rules.md §2.
 #include <algorithm>
 #include <set>
 

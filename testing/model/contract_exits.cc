@@ -1,4 +1,4 @@
-// docs/futures-rules.md §3, attached exits.
+// docs/reference/futures-rules.md §3, attached exits.
 #include <algorithm>
 #include <string>
 

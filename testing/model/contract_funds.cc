@@ -1,4 +1,4 @@
-// docs/futures-rules.md §8: the funds, and deleveraging.
+// docs/reference/futures-rules.md §8: the funds, and deleveraging.
 #include <algorithm>
 #include <cstdlib>
 #include <map>

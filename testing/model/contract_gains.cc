@@ -1,4 +1,4 @@
-// docs/futures-rules.md: unsettled gains (§1, §4 and §6) and haircuts (§8).
+// docs/reference/futures-rules.md: unsettled gains (§1, §4 and §6) and haircuts (§8).
 #include <algorithm>
 #include <map>
 #include <ranges>

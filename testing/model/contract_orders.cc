@@ -1,4 +1,4 @@
-// docs/futures-rules.md §3 and §4.
+// docs/reference/futures-rules.md §3 and §4.
 #include <algorithm>
 #include <cstdlib>
 #include <map>

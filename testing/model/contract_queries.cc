@@ -1,4 +1,4 @@
-// docs/futures-rules.md §9, and position reports.
+// docs/reference/futures-rules.md §9, and position reports.
 #include <algorithm>
 #include <cstdlib>
 #include <map>

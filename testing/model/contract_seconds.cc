@@ -1,4 +1,4 @@
-// docs/futures-rules.md §6 and §8.
+// docs/reference/futures-rules.md §6 and §8.
 #include <algorithm>
 #include <cstdlib>
 #include <map>

@@ -1,4 +1,4 @@
-// The model's perpetual contracts: an implementation of docs/futures-rules.md.
+// The model's perpetual contracts: an implementation of docs/reference/futures-rules.md.
 //
 // Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc and contract_exits.cc.
 // §6 and §8: contract_seconds.cc and contract_funds.cc. §7: margin_checks.cc.

@@ -1,4 +1,4 @@
-// docs/matching.md §20: terms, addresses and queries.
+// docs/reference/matching.md §20: terms, addresses and queries.
 #include "testing/model/custody.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The model's custody commands and queries: docs/matching.md §20.
+// The model's custody commands and queries: docs/reference/matching.md §20.
 //
 // Where to look: terms, addresses and queries: custody.cc. Deposits: custody_deposits.cc.
 // Withdrawals and internal transfers: custody_payments.cc. Collections and ClosePositions:

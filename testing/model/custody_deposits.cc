@@ -1,4 +1,4 @@
-// docs/matching.md §20: network rules, and deposits that are credited, held or reversed.
+// docs/reference/matching.md §20: network rules, and deposits that are credited, held or reversed.
 #include <algorithm>
 #include <cstdint>
 #include <string>

@@ -1,4 +1,4 @@
-// The events of docs/matching.md §20.
+// The events of docs/reference/matching.md §20.
 #include "base/limits.h"
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/CustodyBalance.h"

@@ -1,4 +1,4 @@
-// docs/matching.md §20: the operator collects funds, and closes an account's positions.
+// docs/reference/matching.md §20: the operator collects funds, and closes an account's positions.
 #include <algorithm>
 #include <cstdlib>
 

@@ -1,4 +1,4 @@
-// docs/matching.md §20: opening balances.
+// docs/reference/matching.md §20: opening balances.
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "testing/model/custody.h"

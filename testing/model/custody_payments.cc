@@ -1,4 +1,4 @@
-// docs/matching.md §20: withdrawals and internal transfers.
+// docs/reference/matching.md §20: withdrawals and internal transfers.
 #include <algorithm>
 #include <string>
 

@@ -1,4 +1,4 @@
-// docs/matching.md §7, "Delisting".
+// docs/reference/matching.md §7, "Delisting".
 #include "protocol/commands.h"
 #include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"

@@ -1,4 +1,4 @@
-// docs/matching.md §21.
+// docs/reference/matching.md §21.
 #include "testing/model/durable_sessions.h"
 
 #include <algorithm>

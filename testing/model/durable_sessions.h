@@ -1,4 +1,4 @@
-// The model's durable sessions: docs/matching.md §21, without migrations.
+// The model's durable sessions: docs/reference/matching.md §21, without migrations.
 //
 // Lifetime: the model creates a temporary instance for each call.
 #pragma once

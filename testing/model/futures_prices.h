@@ -1,4 +1,4 @@
-// docs/futures-rules.md §5: index, mark and funding rate.
+// docs/reference/futures-rules.md §5: index, mark and funding rate.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The state of docs/futures-rules.md §1 in simple containers.
+// The state of docs/reference/futures-rules.md §1 in simple containers.
 #pragma once
 
 #include <array>

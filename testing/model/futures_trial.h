@@ -1,4 +1,4 @@
-// docs/futures-rules.md §4: books matches on a copy of the state, to find the matches that an
+// docs/reference/futures-rules.md §4: books matches on a copy of the state, to find the matches that an
 // account cannot afford.
 //
 // Lifetime: the state and the symbols must outlive the trial.

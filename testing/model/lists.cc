@@ -1,4 +1,4 @@
-// docs/matching.md §14.
+// docs/reference/matching.md §14.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-// docs/futures-rules.md §7.
+// docs/reference/futures-rules.md §7.
 #include <algorithm>
 #include <cstdlib>
 #include <numeric>

@@ -1,4 +1,4 @@
-// docs/matching.md §5, with the ledger of §2 and the reports of §8.
+// docs/reference/matching.md §5, with the ledger of §2 and the reports of §8.
 #include <algorithm>
 #include <list>
 #include <set>

@@ -1,4 +1,4 @@
-// A second engine that implements docs/matching.md as simply as possible, independently of
+// A second engine that implements docs/reference/matching.md as simply as possible, independently of
 // src/engine. Tests compare the two event by event. If they differ, the document decides.
 //
 // Shape: unbounded maps and lists; every search is linear.

@@ -1,4 +1,4 @@
-// docs/matching.md §4.
+// docs/reference/matching.md §4.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-// docs/matching.md §6, and NewOrder.
+// docs/reference/matching.md §6, and NewOrder.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-// "Order guards" in docs/matching.md §21, without migrations.
+// "Order guards" in docs/reference/matching.md §21, without migrations.
 #include <algorithm>
 #include <cstdint>
 #include <vector>

@@ -1,4 +1,4 @@
-// docs/matching.md §9 and §10, and the audit.
+// docs/reference/matching.md §9 and §10, and the audit.
 #include <algorithm>
 
 #include "lockstep_sbe/Query.h"

@@ -1,4 +1,4 @@
-// docs/matching.md, "Registered accounts", since rules 8.
+// docs/reference/matching.md, "Registered accounts", since rules 8.
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "testing/model/model_engine.h"

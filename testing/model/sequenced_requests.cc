@@ -1,4 +1,4 @@
-// docs/matching.md §3: sequenced requests, since rules 1.
+// docs/reference/matching.md §3: sequenced requests, since rules 1.
 #include <algorithm>
 
 #include "base/time_units.h"

@@ -1,4 +1,4 @@
-// The state of docs/matching.md §21 in simple containers.
+// The state of docs/reference/matching.md §21 in simple containers.
 #pragma once
 
 #include <array>

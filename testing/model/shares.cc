@@ -1,4 +1,4 @@
-// docs/matching.md, "Shares", since rules 9.
+// docs/reference/matching.md, "Shares", since rules 9.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

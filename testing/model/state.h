@@ -1,4 +1,4 @@
-// The state of docs/matching.md §1 in simple containers.
+// The state of docs/reference/matching.md §1 in simple containers.
 #pragma once
 
 #include <algorithm>
@@ -83,7 +83,7 @@ struct OrderRequest {
   std::int64_t named = 0;    // a pegged order's limit price, as submitted
   StrategyLabels strategy = {};
   std::string client_order_id;
-  // docs/futures-rules.md §3.
+  // docs/reference/futures-rules.md §3.
   bool in_contract = false;
   sbe::HoldingSide::Value position_side = sbe::HoldingSide::BOTH;
   bool reduce_only = false;

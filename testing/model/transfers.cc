@@ -1,4 +1,4 @@
-// docs/matching.md §11.
+// docs/reference/matching.md §11.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

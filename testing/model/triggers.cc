@@ -1,4 +1,4 @@
-// docs/matching.md §13.
+// docs/reference/matching.md §13.
 #include <algorithm>
 #include <cstdint>
 #include <set>

@@ -1,5 +1,5 @@
-// docs/protocol-messages.md must show what the codecs write. Each generated part is enclosed in
-// "<!-- begin NAME -->" and "<!-- end NAME -->".
+// docs/reference/protocol-messages.md must show what the codecs write. Each generated part is
+// enclosed in "<!-- begin NAME -->" and "<!-- end NAME -->".
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -29,8 +29,9 @@
 namespace lockstep {
 namespace {
 
-const std::string kDocument = testing_support::SourceDirectory() + "/docs/protocol.md";
-const std::string kLayouts = testing_support::SourceDirectory() + "/docs/protocol-messages.md";
+const std::string kDocument = testing_support::SourceDirectory() + "/docs/trade/protocol.md";
+const std::string kLayouts =
+    testing_support::SourceDirectory() + "/docs/reference/protocol-messages.md";
 const std::string kSchema = testing_support::SourceDirectory() + "/schema/lockstep.xml";
 const std::string kClientSchema =
     testing_support::SourceDirectory() + "/schema/lockstep-client.xml";

@@ -1,5 +1,5 @@
 // One sample of each message that clients send or receive, encoded with the generated codecs. The
-// samples appear in docs/protocol-messages.md and seed the fuzzers.
+// samples appear in docs/reference/protocol-messages.md and seed the fuzzers.
 #pragma once
 
 #include <cstddef>

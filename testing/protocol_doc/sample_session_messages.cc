@@ -26,7 +26,7 @@
 namespace lockstep {
 namespace {
 
-// docs/protocol.md shows how to compute the MAC from these values.
+// docs/trade/protocol.md shows how to compute the MAC from these values.
 constexpr std::string_view kSecret = "example-secret";
 constexpr std::int64_t kTimestampNs = 1'700'000'000'000'000'000;
 

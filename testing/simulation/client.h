@@ -1,6 +1,6 @@
 // A client of a simulated cluster. It wraps the production ClusterClient, which follows the leader
 // and resends unanswered requests. If an outcome is unknown, this client retries until it gets a
-// response, as docs/protocol.md prescribes.
+// response, as docs/trade/protocol.md prescribes.
 //
 // The client reports every response to the log checker. It checks that each connection delivers the
 // account's private events without gaps or duplicates.
@@ -48,7 +48,7 @@ struct ClientSetup {
   Credentials credentials;
   std::vector<NodeAddresses> nodes;
   std::size_t max_in_flight = 4;
-  bool uses_sequenced_ids = false;  // docs/protocol.md, "Exactly once"
+  bool uses_sequenced_ids = false;  // docs/trade/protocol.md, "Exactly once"
   Pace pace = {};
   std::uint32_t watched_symbols = 0;  // subscribes to market data for symbols 1 to this id
 };

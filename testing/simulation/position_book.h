@@ -1,6 +1,6 @@
 // The futures wallets and positions of a simulated cluster with one contract, built from its events
 // alone. Each mark price triggers an exact check of the conservation invariant in
-// docs/futures-rules.md. The adversary's referee of price gaps sees the same events.
+// docs/reference/futures-rules.md. The adversary's referee of price gaps sees the same events.
 //
 // Threads: one.
 #pragma once

@@ -1,4 +1,4 @@
-// Builds the commands of docs/matching.md §11, for transfers between clusters.
+// Builds the commands of docs/reference/matching.md §11, for transfers between clusters.
 #pragma once
 
 #include <array>

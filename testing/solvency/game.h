@@ -73,7 +73,7 @@ class Game {
   void Pin(const Play& play, Dice& dice);
   void Dump(Play play, Dice& dice);
   void Spot(const Play& play, Dice& dice);
-  // The nearest price that a frozen mark may hide (docs/solvency.md, "Remaining risks").
+  // The nearest price that a frozen mark may hide (docs/internals/solvency.md, "Remaining risks").
   [[nodiscard]] std::int64_t NearMark(std::size_t contract, std::int64_t price) const;
   void MoveTruePrices(const Play& play, Dice& dice);
   void Move(const Play& play, Dice& dice);

@@ -1,4 +1,4 @@
-// Checks the invariants of docs/solvency.md, using the engine's events and the facts outside it:
+// Checks the invariants of docs/internals/solvency.md, using the engine's events and the facts outside it:
 // the true prices and the operator's settings.
 //
 // The first two invariants are running sums. The colluders may gain from index moves, and from what

@@ -1,4 +1,4 @@
-// Checks what docs/solvency.md promises about gaps in the price and about restricted customers. It
+// Checks what docs/internals/solvency.md promises about gaps in the price and about restricted customers. It
 // reads only events, with postings, so it can judge any engine: the adversary's or a simulated cluster's.
 //
 // The referee does not know when the engine settles a mark. It bounds each position's gain instead:

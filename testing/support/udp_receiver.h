@@ -1,4 +1,4 @@
-// The client's side of the UDP feed, as docs/udp-feed.md describes it. Anything invalid fails the
+// The client's side of the UDP feed, as docs/trade/udp-feed.md describes it. Anything invalid fails the
 // test.
 #pragma once
 

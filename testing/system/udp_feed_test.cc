@@ -191,7 +191,7 @@ TEST_F(UdpFeedTest, UnusableSettingsAreRefused) {
   EXPECT_FALSE(std::filesystem::exists(data()));
 }
 
-// A measurement for docs/benchmarks.md.
+// A measurement for docs/reference/benchmarks.md.
 TEST_F(UdpFeedTest, DISABLED_CostBesideTcp) {
   for (const auto& [has_feed, tcp_subscribers] :
        {std::pair(false, 0), std::pair(true, 0), std::pair(false, 250)}) {

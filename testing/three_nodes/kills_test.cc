@@ -82,7 +82,7 @@ TEST_F(ClusterKillsTest, NothingIsAcknowledgedWithoutAMajority) {
   StopAndCompare();
 }
 
-// Covers the Raft rules that Aeron lacks; see "Guarantees" in docs/failures.md.
+// Covers the Raft rules that Aeron lacks; see "Guarantees" in docs/recover/failures.md.
 TEST_F(ClusterKillsTest, AllNodesKilledAndRestarted) {
   StartTraders();
   AwaitAcknowledged(200);

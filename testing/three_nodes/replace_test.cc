@@ -21,7 +21,7 @@ TEST_F(ClusterReplaceTest, MachineWithANewAddressReplacesALostOne) {
   const Finished reseeded =
       RunCluster("reseed --config " + cluster().settings_path(lost), Follower(leader, 2));
   ASSERT_EQ(reseeded.exit_code, 0) << reseeded.output << cluster().Tail();
-  // As in docs/backup.md, restart the other nodes one at a time to pick up the new address.
+  // As in docs/recover/backup.md, restart the other nodes one at a time to pick up the new address.
   for (const int member : {Follower(leader, 2), leader}) {
     ASSERT_TRUE(cluster().Terminate(member));
     ASSERT_TRUE(cluster().Start(member).ok());

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Checks that every alert in deploy/alerts.yml has a runbook, links to an existing section, and fires in testing/deploy/alert_rules.yml.
-docs/failures.md must name each alert that pages. promtool runs those tests and validates the rules and the Prometheus configuration."""
+docs/recover/failures.md must name each alert that pages. promtool runs those tests and validates the rules and the Prometheus configuration."""
 
 import re
 import subprocess
@@ -10,7 +10,7 @@ from common import finish, read
 from pages import broken_link
 
 RULES, TESTS, SETTINGS = "deploy/alerts.yml", "testing/deploy/alert_rules.yml", "deploy/prometheus.yml"
-FAILURES = "docs/failures.md"
+FAILURES = "docs/recover/failures.md"
 REQUIRED = (r"severity: (?:page|ticket)", r"summary: \"", r"runbook: \"", r"docs: docs/")
 
 

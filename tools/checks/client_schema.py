@@ -16,7 +16,7 @@ FIRST_NEW_ID = 101  # above all field ids of the log's schema
 PLACE_IN_MESSAGE = {"group": 1, "data": 2}
 HEAD = """<?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The messages of Lockstep's binary protocol. Generate your codecs from this file; docs/protocol.md describes a session.
+  The messages of Lockstep's binary protocol. Generate your codecs from this file; docs/trade/protocol.md describes a session.
   tools/checks/client_schema.py writes this file, so do not edit it.
 
   A message's semanticType names its sender. Set every field that you do not use to 0, which means "none" or "not given". Units:

@@ -169,7 +169,7 @@ class Sources(Gate):
         rules = os.path.join(self.root, "deploy/alerts.yml")
         with open(rules, encoding="utf-8") as file:
             good = file.read()
-        for there, planted, expected in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operations.md#monitoring", "docs/operations.md#wach", "has no heading #wach"),
+        for there, planted, expected in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operate/operations.md#monitoring", "docs/operate/operations.md#wach", "has no heading #wach"),
                                      ("- alert: LockstepHealed", "- alert: LockstepCured", "LockstepCured fires in no test"),
                                      ("- alert: LockstepFenced", "- alert: LockstepWalled", "does not name LockstepWalled"),
                                      ("== 0", "== (0", "promtool check rules"), ("> 0.25", "> 0.5", "promtool test rules")):
@@ -193,7 +193,7 @@ class Sources(Gate):
         table, settings, source = "src/node/config/exchange_config.cc", "deploy/exchange.toml", "src/a.cc"
         good = {table: '{"log", "size", Read()},', settings: "[log]\nsize = 1 # bytes\n", "deploy/node.toml": "",
                 source: 'metrics.AddGauge("lockstep_log_size", "Bytes", {}, read);',
-                "docs/settings.md": "<!-- generated: settings -->\n<!-- end -->", "docs/metrics.md": "<!-- generated: metrics log -->\n<!-- end -->"}
+                "docs/reference/settings.md": "<!-- generated: settings -->\n<!-- end -->", "docs/reference/metrics.md": "<!-- generated: metrics log -->\n<!-- end -->"}
         for path, text in good.items():
             self.write(path, text)
         self.passes(check, self.root, "--write")

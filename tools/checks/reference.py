@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that docs/settings.md and docs/metrics.md agree with the code, or rewrites their generated parts.
+"""Checks that docs/reference/settings.md and docs/reference/metrics.md agree with the code, or rewrites their generated parts.
 
 settings  The table in exchange_config.cc has the names, and the files in deploy/ describe them: `name = value # meaning; default: value`.
           Without `default:` or `required`, an active line shows the default, and a commented line shows an example.
@@ -16,7 +16,7 @@ from common import finish, read, walk
 
 SETTINGS_TABLE = "src/node/config/exchange_config.cc"
 SETTINGS_FILES = ("deploy/exchange.toml", "deploy/node.toml")
-PAGES = ("docs/settings.md", "docs/metrics.md")
+PAGES = ("docs/reference/settings.md", "docs/reference/metrics.md")
 HELP_COLUMN = 30  # where --help starts the description of an option
 PART = re.compile(r"(<!-- generated: (\w+) ?([^>]*) -->\n).*?(<!-- end -->)", re.DOTALL)
 
@@ -151,7 +151,7 @@ def check(root, program, writes):
                 file.write(fresh)
         elif fresh != read(root, page):
             findings.append(f"{page} is stale: run tools/checks/reference.py --write" + (f" --program {program}" if program else ""))
-    return findings + [f"docs/metrics.md: no section has a prefix of {name}" for name in unlisted], count
+    return findings + [f"docs/reference/metrics.md: no section has a prefix of {name}" for name in unlisted], count
 
 
 if __name__ == "__main__":

@@ -41,7 +41,7 @@ cluster() {  # [--keep]
 
    trade in your browser http://127.0.0.1:$first
    operator console      http://127.0.0.1:$first/ops   kill the leader there to watch a failover
-   FIX orders            ${fix_orders[*]}   only the leader listens: docs/fix.md
+   FIX orders            ${fix_orders[*]}   only the leader listens: docs/trade/fix.md
    FIX market data       ${fix_market[*]}
    keys                  $data/keys/dev-keys.json   (maker, taker, admin)
    logs, snapshots       $data/node0 … node2   output: $data/node0.log …

@@ -1,5 +1,5 @@
 // Parses admin requests, and checks every engine rule that needs only the request and the reference
-// data. Errors name the parameter; docs/admin.md lists the parameters.
+// data. Errors name the parameter; docs/operate/admin.md lists the parameters.
 //
 // Each function records errors in the reader. After an error, its result must not be used.
 #pragma once

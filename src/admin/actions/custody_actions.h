@@ -1,5 +1,5 @@
 // Admin actions on custody terms, deposits, withdrawals and the operator's own funds.
-// docs/custody.md lists the parameters.
+// docs/operate/custody.md lists the parameters.
 #pragma once
 
 #include "admin/actions/admin_action.h"

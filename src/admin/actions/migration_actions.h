@@ -1,5 +1,6 @@
-// The admin actions with which a Coordinator migrates a symbol between clusters (docs/matching.md).
-// Each response reports the symbol's resulting migration state in this cluster's log.
+// The admin actions with which a Coordinator migrates a symbol between clusters
+// (docs/reference/matching.md). Each response reports the symbol's resulting migration state in
+// this cluster's log.
 #pragma once
 
 #include "admin/actions/admin_action.h"

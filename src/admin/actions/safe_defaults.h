@@ -1,5 +1,5 @@
 // The default parameters of symbols and contracts, and checks that reject parameters which would
-// break an invariant in docs/solvency.md. Both apply from rules 8 on.
+// break an invariant in docs/internals/solvency.md. Both apply from rules 8 on.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Decides which admin actions need two operators, and stamps their commands. The engine does the
-// rest: docs/admin.md, "Two operators".
+// rest: docs/operate/admin.md, "Two operators".
 #pragma once
 
 #include <array>

@@ -72,7 +72,8 @@ constexpr std::string_view kOtherCluster = "Name of the other cluster";
 constexpr AdminParameter kNewAsset[] = {
     Required("asset", kNewName),
     {"scale", kAssetScale,
-     "Decimals. Required without supply and usdPrice, from which it is [proposed](scales.md)"},
+     "Decimals. Required without supply and usdPrice, from which it is "
+     "[proposed](../operate/listings.md#scales-and-ceilings)"},
     {"supply", kEstimate, "The most that the exchange could ever hold, in whole units"},
     {"usdPrice", kEstimate},
     {"stepSize", kDecimal, "The finest step size of the asset's markets"},
@@ -116,7 +117,7 @@ constexpr AdminParameter kNewSymbol[] = {
     {"price", kEstimate, "A rough price in the quote asset, which the scales must suit"},
     {"priceScale", kNatural,
      "Decimals, 0 to 10. Required without tickSize and price, from which it is "
-     "[proposed](scales.md)"},
+     "[proposed](../operate/listings.md#scales-and-ceilings)"},
     {"quantityScale", kNatural, "Required without stepSize and price, from which it is proposed"},
     {"status", kMarketStatus},
     {"symbolId", kPositive},
@@ -159,8 +160,8 @@ constexpr DescribedEndpoint kTable[] = {
      {All(kNewAsset)}},
     {{Id::kRenameAsset, kPut, "/admin/v1/asset/name", "RENAME_ASSET", kUncounted, 0,
       Scope::kEverywhere},
-     "[Rename](listings.md#rename-an-asset) an asset. Its former names stay valid in requests, and "
-     "no other asset can take them",
+     "[Rename](../operate/listings.md#rename-an-asset) an asset. Its former names stay valid in "
+     "requests, and no other asset can take them",
      {"AssetAct", kOr404 | kOr409},
      {kAsset, Required("newName", kNewName)}},
     {{Id::kCreateSymbol, kPost, "/admin/v1/symbol", "CREATE_SYMBOL", kNever},
@@ -187,16 +188,16 @@ constexpr DescribedEndpoint kTable[] = {
      {"SymbolAct", kOr409},
      {kSymbol, All(kFees)}},
     {{Id::kSymbolDelisting, kPut, "/admin/v1/symbol/delisting", "SET_SYMBOL_DELISTING", kNever},
-     "[Delist](listings.md#delist-a-spot-market) a spot market and cancel all its orders, at once "
-     "or at an announced time; or revoke that",
+     "[Delist](../operate/listings.md#delist-a-spot-market) a spot market and cancel all its "
+     "orders, at once or at an announced time; or revoke that",
      {"SymbolDelistingAct", kOr409},
      {kSymbol,
       Required("delistTime",
                "oneOf: [{type: integer, format: int64}, {type: string, enum: [NOW, NEVER]}]",
                "A future time in milliseconds, NOW, or NEVER to revoke a delisting")}},
     {{Id::kContract, kPut, "/admin/v1/contract", "SET_CONTRACT", kUncounted},
-     "Turn a symbol that has no orders into a perpetual [contract](futures.md#list-a-contract), or "
-     "change a contract's spec",
+     "Turn a symbol that has no orders into a perpetual "
+     "[contract](../trade/futures.md#list-a-contract), or change a contract's spec",
      {"ContractAct", kOr404},
      {Required("symbol", kText, "Including the suffix, such as BTCUSDT.P"),
       Required("feeds", kText,
@@ -228,7 +229,8 @@ constexpr DescribedEndpoint kTable[] = {
      {kAccountId,
       Required("status", "type: string, enum: [ACTIVE, DISABLED, RESTRICTED, UNRESTRICTED]",
                "The Coordinator sends [RESTRICTED and "
-               "UNRESTRICTED](matching.md#restricted-accounts) for a customer with a shortfall")}},
+               "UNRESTRICTED](../reference/matching.md#restricted-accounts) for a customer with a "
+               "shortfall")}},
     {{Id::kAccountFees, kPut, "/admin/v1/account/fees", "SET_ACCOUNT_FEES", kUncounted},
      "Give an account custom fees, or return it to the standard fees. Without `standard`, both "
      "fees are required",
@@ -270,7 +272,8 @@ constexpr DescribedEndpoint kTable[] = {
      {"FundsAct", kOr404 | kOr409},
      {All(kAdjustment)}},
     {{Id::kTransfer, kPost, "/admin/v1/transfer", "TRANSFER", kNever},
-     "[Transfer](clusters.md#transfers) an account's funds to its wallet on another cluster",
+     "[Transfer](../operate/clusters.md#transfers) an account's funds to its wallet on another "
+     "cluster",
      {"TransferAct", kOr404 | kOr409},
      {kAccountId, kAsset, kAmount, Required("to", kText, kOtherCluster)}},
     {{Id::kShortfalls, kPost, "/admin/v1/transfers/shortfalls", "SHORTFALLS", kUncounted,
@@ -337,12 +340,13 @@ constexpr DescribedEndpoint kTable[] = {
      {"Symbols"},
      {{"symbol", kText}}},
     {{Id::kPreviewAsset, kGet, "/admin/v1/preview/asset", "", kNever, kReaders, Scope::kCluster},
-     "The [scale and the ceilings](scales.md) that POST /admin/v1/asset would set, or those of an "
-     "existing asset",
+     "The [scale and the ceilings](../operate/listings.md#scales-and-ceilings) that POST "
+     "/admin/v1/asset would set, or those of an existing asset",
      {"AssetPreview"},
      {All(kNewAsset)}},
     {{Id::kPreviewSymbol, kGet, "/admin/v1/preview/symbol", "", kNever, kReaders, Scope::kCluster},
-     "The [scales, filters and ceilings](scales.md) that POST /admin/v1/symbol would set",
+     "The [scales, filters and ceilings](../operate/listings.md#scales-and-ceilings) that POST "
+     "/admin/v1/symbol would set",
      {"SymbolPreview", kOr404},
      {All(kNewSymbol),
       {"baseScale", kAssetScale, "The scale of a base asset that does not exist yet"},
@@ -357,7 +361,7 @@ constexpr DescribedEndpoint kTable[] = {
      {"AccountList"},
      {kFromPage, {"disabled", kFlag, "Only disabled accounts, without their balances"}}},
     {{Id::kAudit, kGet, "/admin/v1/audit", "", kNever, kReaders},
-     "Lines of the [audit log](admin.md#the-audit-log)",
+     "Lines of the [audit log](../operate/admin.md#the-audit-log)",
      {"AuditLines"},
      {{"from", kNatural, "The number of the first line. Default: the latest lines"},
       {"limit", kPositive, "Up to 1000, default 100"}}},
@@ -385,8 +389,8 @@ constexpr DescribedEndpoint kTable[] = {
      {"CustodyTermsList"}},
     {{Id::kSetCustodyTerms, kPut, "/admin/v1/custody/terms", "SET_CUSTODY_TERMS", kUncounted, 0,
       Scope::kCustody},
-     "Offer an asset on a network, or change its [terms](custody.md). Omitted terms keep their "
-     "values",
+     "Offer an asset on a network, or change its [terms](../operate/custody.md). Omitted terms "
+     "keep their values",
      {"CustodyTermsAct", kOr404 | kOr409},
      {kAsset,
       kNetwork,
@@ -414,7 +418,7 @@ constexpr DescribedEndpoint kTable[] = {
      {All(kAddress), {"accountId", kPositive, "The account whose deposit address this becomes"}}},
     {{Id::kCreditDeposit, kPost, "/admin/v1/custody/deposit", "CREDIT_DEPOSIT", kCounted,
       kPermissionCustody, Scope::kCustody},
-     "Credit a [deposit](custody.md#a-deposit), once for each external id",
+     "Credit a [deposit](../operate/custody.md#a-deposit), once for each external id",
      {"PaymentAct", kOr404 | kOr409},
      {All(kChainDeposit),
       {"arrivalSeconds", kInteger,
@@ -509,7 +513,7 @@ constexpr DescribedEndpoint kTable[] = {
      {"ClosePositionsAct", kOr404 | kOr409},
      {kAccountId}},
     {{Id::kLedger, kGet, "/admin/v1/ledger", "", kNever, kReaders, Scope::kCluster},
-     "Every change of a balance: a [statement](ledger.md#statements)",
+     "Every change of a balance: a [statement](../operate/ledger.md#statements)",
      {"Statement", kOrCsv},
      {{"accountId", kPositive, "Default: the house and all accounts"},
       {"startTime", kInteger, "Inclusive, in milliseconds"},
@@ -518,7 +522,7 @@ constexpr DescribedEndpoint kTable[] = {
       {"after", kText, "The previous page's cursor, from `next` or the header X-Lockstep-Next"},
       kFormat}},
     {{Id::kTrialBalance, kGet, "/admin/v1/trial-balance", "", kNever, kReaders, Scope::kCluster},
-     "The [debits and credits](ledger.md#the-trial-balance) of each asset and book",
+     "The [debits and credits](../operate/ledger.md#the-trial-balance) of each asset and book",
      {"TrialBalance", kOrCsv},
      {{"startTime", kInteger, "Inclusive; a whole minute, in milliseconds"},
       {"endTime", kInteger, "Exclusive; a whole minute"},
@@ -530,15 +534,16 @@ constexpr DescribedEndpoint kTable[] = {
      {{"limit", "type: integer, minimum: 1, maximum: 100, default: 20", "The number of accounts"}}},
     {{Id::kTimeline, kGet, "/admin/v1/timeline", "", kNever, kReaders | kPermissionRelay,
       Scope::kCluster},
-     "The timeline, and the facts that a [reconciliation](timelines.md#reconcile) compares",
+     "The timeline, and the facts that a [reconciliation](../recover/timelines.md#reconcile) "
+     "compares",
      {"Timeline"},
      {{"after", kText, "The previous page's `next`"},
       {"withdrawals", kText, "Ids, separated by commas. The rows are then their receipts"},
       {"deposits", kText, "The same for external ids. Both lists together have at most 25 ids"}}},
     {{Id::kTimelineStep, kPost, "/admin/v1/timeline", "TIMELINE_STEP", kUncounted, kPermissionRelay,
       Scope::kCluster},
-     "For Coordinators and `admin reconcile`: run one [step](matching.md#26-timelines) of a "
-     "timeline",
+     "For Coordinators and `admin reconcile`: run one "
+     "[step](../reference/matching.md#25-timelines) of a timeline",
      {"TimelineStep", kOr404 | kOr409},
      {Required("step",
                "type: string, enum: [BEGIN, ACTION, HOLD, PROCEED, RESUME, END, AGREE, CORRECT, "
@@ -563,7 +568,7 @@ constexpr DescribedEndpoint kTable[] = {
      "The caller's account and roles",
      {"Operator"}},
     {{Id::kImportState, kGet, "/admin/v1/import", "", kNever, kReaders, Scope::kCluster},
-     "What an [import](import.md#the-requests) needs to know",
+     "What an [import](../operate/import.md#the-requests) needs to know",
      {"ImportState"},
      {{"what", "type: string, enum: [ROOM, BALANCES, ADDRESSES], default: ROOM"},
       {"name", kImportName, "For BALANCES: the import's name; default: all imports"},
@@ -574,7 +579,7 @@ constexpr DescribedEndpoint kTable[] = {
      "must send it",
      {"ImportAct", kOr409},
      {Required("plan", "type: string, pattern: '^[0-9A-Fa-f]{32}$'",
-               "The [root](import.md#the-requests) of the batches' tree")}},
+               "The [root](../operate/import.md#the-requests) of the batches' tree")}},
     {{Id::kImportBalances, kPost, "/admin/v1/import/balances", "IMPORT_BALANCES", kNever, 0,
       Scope::kCustody},
      "Credit a batch of an approved plan, once for each account and asset. If the engine rejects a "

@@ -89,7 +89,7 @@ enum class AdminScope : std::uint8_t {
 };
 
 // Whether a request can move value to somebody, and what then keeps one operator from doing so:
-// docs/admin.md, "Two operators".
+// docs/operate/admin.md, "Two operators".
 enum class MovesValue : std::uint8_t {
   kNever,
   kCounted,    // it names an amount, which counts toward the operator's threshold of the day

@@ -13,7 +13,7 @@
 
 namespace lockstep {
 
-// The error codes on which callers act. docs/admin.md lists all.
+// The error codes on which callers act. docs/operate/admin.md lists all.
 namespace admin_code {
 inline constexpr std::int64_t kUnknownAccount = -9001;
 inline constexpr std::int64_t kAlreadyExists = -9003;
@@ -32,7 +32,7 @@ struct AdminResponse : RestResponse {
   explicit AdminResponse(RestResponse received);
 
   [[nodiscard]] bool ok() const;
-  // The key waits for the checks after a restart: docs/timelines.md, "Keys on hold".
+  // The key waits for the checks after a restart: docs/recover/timelines.md, "Keys on hold".
   [[nodiscard]] bool IsKeyOnHold() const;
   // One line with the status, the code, the server's message and `outcome`.
   [[nodiscard]] std::string ErrorText() const;

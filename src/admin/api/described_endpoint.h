@@ -1,6 +1,6 @@
 // The whole rows of the table in admin_endpoint.cc, from which testing/admin_doc writes the paths
-// of docs/openapi-admin.yaml and the list in docs/admin.md. Descriptions may have Markdown links
-// that are relative to docs/.
+// of docs/reference/openapi-admin.yaml and the list in docs/operate/admin.md. Descriptions may have
+// Markdown links that are relative to a folder of docs/.
 #pragma once
 
 #include <cstddef>
@@ -28,7 +28,7 @@ struct AdminResponses {
   static constexpr std::uint8_t kOr409 = 2;  // the scope or the second operator may add it too
   static constexpr std::uint8_t kOrCsv = 4;
 
-  std::string_view schema;  // of a success, in the components of docs/openapi-admin.yaml
+  std::string_view schema;  // of a success, in the components of docs/reference/openapi-admin.yaml
   std::uint8_t others = 0;
 };
 

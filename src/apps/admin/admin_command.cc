@@ -1,4 +1,4 @@
-// lockstep admin: sends operator commands through the admin API. See docs/admin.md.
+// lockstep admin: sends operator commands through the admin API. See docs/operate/admin.md.
 #include "apps/admin/admin_command.h"
 
 #include <CLI/CLI.hpp>

@@ -1,4 +1,4 @@
-// Reads the custody system's payments from a CSV file: "Reconcile" in docs/timelines.md.
+// Reads the custody system's payments from a CSV file: "Reconcile" in docs/recover/timelines.md.
 #pragma once
 
 #include <string>

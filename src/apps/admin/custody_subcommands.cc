@@ -1,4 +1,4 @@
-// lockstep admin: custody terms, deposits and withdrawals. See docs/custody.md.
+// lockstep admin: custody terms, deposits and withdrawals. See docs/operate/custody.md.
 #include <CLI/CLI.hpp>
 
 #include "admin/api/admin_endpoint.h"

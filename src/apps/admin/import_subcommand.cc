@@ -1,4 +1,4 @@
-// lockstep admin import: see docs/import.md.
+// lockstep admin import: see docs/operate/import.md.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>

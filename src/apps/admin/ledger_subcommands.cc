@@ -1,4 +1,5 @@
-// lockstep admin: the ledger, the trial balance and the operator's own funds. See docs/ledger.md.
+// lockstep admin: the ledger, the trial balance and the operator's own funds. See
+// docs/operate/ledger.md.
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <cstdint>

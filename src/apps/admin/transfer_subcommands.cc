@@ -1,4 +1,5 @@
-// lockstep admin: transfers between clusters, and their repair by hand. See docs/timelines.md.
+// lockstep admin: transfers between clusters, and their repair by hand. See
+// docs/recover/timelines.md.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

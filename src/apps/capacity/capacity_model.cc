@@ -116,7 +116,7 @@ struct ClusterLoad {
   double positions = 0;  // 0: the cluster has no perpetual contracts
 };
 
-// ---- the accounts' rows: docs/clusters.md, "Where an account takes room" ----
+// ---- the accounts' rows: docs/operate/clusters.md, "Where an account takes room" ----
 
 double SymbolsPerAccount(const TargetLoad& load) {
   return std::min(load.symbols_per_account, load.symbols);

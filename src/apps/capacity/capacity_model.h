@@ -1,5 +1,5 @@
 // Estimates how many machines a load needs, and which limit it hits first as it grows.
-// docs/capacity.md explains the model.
+// docs/operate/capacity.md explains the model.
 //
 // A pure function of the measured figures and the target load.
 #pragma once

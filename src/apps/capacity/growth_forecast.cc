@@ -30,7 +30,7 @@ constexpr WatchedLimit kLimits[] = {
      .named_by = "pool",
      .full = "max by (cluster, pool) (lockstep_engine_pool_used{pool!=\"requests\"} / "
              "lockstep_engine_pool_size)",
-     .remedy = "raise its size in [engine] (docs/capacity.md)"},
+     .remedy = "raise its size in [engine] (docs/operate/capacity.md)"},
     {.name = "disk of the data directory",
      .named_by = "",
      .full =

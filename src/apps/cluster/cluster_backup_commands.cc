@@ -134,7 +134,7 @@ int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
                        cluster.node +
                            " is a standalone exchange, which serves no backups: snapshot its file "
                            "system, or stop it and copy its data directory. For online backups, "
-                           "convert it to a cluster with one member (docs/backup.md)");
+                           "convert it to a cluster with one member (docs/recover/backup.md)");
   }
   std::vector<SurveyedNode> all = QueryAllNodes(cluster.node);
   // Through a forwarded port, only the operator's own address may lead to a node.

@@ -1,5 +1,5 @@
 // lockstep cluster: shows the state of a cluster and sends operator commands to its nodes. See
-// docs/operations.md.
+// docs/operate/operations.md.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>

@@ -1,4 +1,4 @@
-// lockstep cluster promote and waive-lease: see docs/promotion.md.
+// lockstep cluster promote and waive-lease: see docs/recover/standby.md#promote-the-standby.
 #pragma once
 
 #include <memory>

@@ -75,7 +75,8 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
                         survey.best.position, survey.best.term));
   fmt::print(
       "A member that was given up can rejoin only after a reseed.\n"
-      "The nodes will restart, suspend withdrawals and reset FIX sessions: see docs/backup.md.\n");
+      "The nodes will restart, suspend withdrawals and reset FIX sessions: see "
+      "docs/recover/backup.md.\n");
   if (!accepts_loss) {
     fmt::print("Nothing was changed. To continue, add --accept-loss.\n");
     return kExitFailed;

@@ -1,5 +1,5 @@
 // lockstep cluster recover: lets a cluster continue without members that are permanently lost. See
-// docs/recovery.md.
+// docs/recover/healing.md#a-node-in-doubt.
 #pragma once
 
 #include <memory>

@@ -107,7 +107,7 @@ std::string StepText(const ClusterArguments& arguments, const UpgradePlan& plan,
     case UpgradeStep::kActivate:
       return fmt::format(
           "Next: activate rules {}, once you are sure that no node needs a rollback.\n"
-          "With open positions in contracts, read docs/solvency.md first.\n{}",
+          "With open positions in contracts, read docs/reference/older-releases.md first.\n{}",
           kNewestRules, SignedCommandText(arguments, "upgrade --activate"));
     case UpgradeStep::kDone:
       break;

@@ -1,5 +1,5 @@
 // lockstep cluster upgrade: guides an operator through a rolling upgrade to this executable's
-// version. See docs/operations.md, "New versions".
+// version. See docs/operate/operations.md, "New versions".
 #pragma once
 
 #include <memory>

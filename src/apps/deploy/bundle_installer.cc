@@ -70,9 +70,9 @@ Status CheckUpdate(const HostBundle& bundle, TextsByName& record) {
 
 Status CheckRecordsHaveMoved(const HostBundle& bundle) {
   if (bundle.auth() == BundledAuth::kInLog && PathExists(AuthPath("auth.db"))) {
-    return {
-        StatusCode::kInvalidArgument,
-        "this host keeps the users in auth.db: move them into the log first (docs/production.md)"};
+    return {StatusCode::kInvalidArgument,
+            "this host keeps the users in auth.db: move them into the log first "
+            "(docs/reference/older-releases.md)"};
   }
   const auto key = ReadExactly(AuthPath("master.key"));
   if (bundle.auth() == BundledAuth::kInLog && key && *key != bundle.files.at(kBundledMasterKey)) {

@@ -88,7 +88,7 @@ Result<std::string> FindClusterLeader(const std::vector<PlannedHost>& nodes) {
   }
   return std::unexpected(NotYet("cluster " + nodes.front().cluster +
                                 " has no leader that knows the operator's key. If its site is "
-                                "lost, or a promotion is unfinished, see docs/promotion.md"));
+                                "lost, or a promotion is unfinished, see docs/recover/standby.md"));
 }
 
 // The hosts of both layouts, because an interrupted change may have replaced some.

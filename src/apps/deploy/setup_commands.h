@@ -1,4 +1,5 @@
-// lockstep cluster init, install, renew, open-market and smoke-test. See docs/production.md.
+// lockstep cluster init, install, renew, open-market and smoke-test. See
+// docs/operate/production.md.
 #pragma once
 
 namespace CLI {

@@ -1,4 +1,5 @@
-// lockstep cluster store: continuous backup and point-in-time restore (docs/continuous-backup.md).
+// lockstep cluster store: continuous backup and point-in-time restore
+// (docs/recover/backup.md#continuous-backup).
 #pragma once
 
 #include <memory>

@@ -1,5 +1,5 @@
 // Tells the members how far their off-site store reaches, and learns when a payment waits for an
-// upload: docs/offsite.md.
+// upload: docs/recover/standby.md#payments-wait.
 //
 // Each member has a thread of its own, so a dead member delays nothing, and no leader must be found.
 // Lifetime: after Start, until the process exits.

@@ -5,7 +5,7 @@
 // The hash is the SHA-256 of the previous line's hash as 64 hex digits (zeros for line 1), followed
 // by this line's bytes up to `,"hash":`. A changed, removed or inserted line therefore breaks the
 // chain at that line or the next. The chain cannot detect lines missing from the end of the file.
-// Line numbers start at 1 and have no gaps. See docs/formats/audit.md.
+// Line numbers start at 1 and have no gaps. See docs/reference/formats/audit.md.
 //
 // Threads: any; the functions have no state.
 #pragma once

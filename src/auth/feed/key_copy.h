@@ -2,9 +2,9 @@
 // Auth service is down.
 //
 // Shape: one sealed frame per response, in order. A frame, and its separately sealed length, can
-// only be decrypted after the previous frame. docs/formats/keys.md describes the bytes. Open
-// truncates an incomplete last frame left by a crash. Any other damage invalidates the whole file:
-// a partial copy could restore revoked keys.
+// only be decrypted after the previous frame. docs/reference/formats/keys.md describes the bytes.
+// Open truncates an incomplete last frame left by a crash. Any other damage invalidates the whole
+// file: a partial copy could restore revoked keys.
 // Threads: one caller at a time.
 #pragma once
 

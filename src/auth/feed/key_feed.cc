@@ -264,13 +264,13 @@ Result<FeedPosition> KeyFeed::RepairStore() {
     return std::unexpected(check ? HistoryChanged() : check.error());
   }
   Log(has_gone_back ? LogLevel::kError : LogLevel::kInfo,
-      has_gone_back
-          ? "THE AUTH SERVICE'S STORE HAS GONE BACK: it is restored, empty or "
-            "another one. It has taken over " +
-                std::to_string(lost.size()) +
-                " changes from this node, but users and passwords may be lost (docs/auth.md)"
-          : "the Auth service no longer remembers this node's position: reading "
-            "all keys again");
+      has_gone_back ? "THE AUTH SERVICE'S STORE HAS GONE BACK: it is restored, empty or "
+                      "another one. It has taken over " +
+                          std::to_string(lost.size()) +
+                          " changes from this node, but users and passwords may be lost "
+                          "(docs/operate/auth.md)"
+                    : "the Auth service no longer remembers this node's position: reading "
+                      "all keys again");
   return response->position;
 }
 

@@ -1,5 +1,5 @@
 // Names every part of a data directory, and says which parts a restore replaces. A backup and a seed
-// have the same layout. The names are a released format (docs/formats).
+// have the same layout. The names are a released format (docs/reference/formats).
 #pragma once
 
 #include <array>

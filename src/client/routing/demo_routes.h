@@ -1,4 +1,4 @@
-// The routes of demo funds, on which nodes and edges agree. docs/auth.md describes them.
+// The routes of demo funds, on which nodes and edges agree. docs/operate/auth.md describes them.
 #pragma once
 
 #include <string>

@@ -1,5 +1,6 @@
 // The partition map: which cluster owns each symbol, and the addresses of each cluster's nodes. The
-// Coordinator, gateways, edges and SDKs share it; docs/openapi-coordinator.yaml describes the JSON.
+// Coordinator, gateways, edges and SDKs share it; docs/reference/openapi-coordinator.yaml describes
+// the JSON.
 //
 // The map contains only placements and addresses, so it rarely changes. Each change gets the next
 // epoch, and the highest epoch wins. The map does not say which node leads a cluster; NodeReport
@@ -48,8 +49,8 @@ struct PlacedSymbol {
   friend bool operator==(const PlacedSymbol&, const PlacedSymbol&) = default;
 };
 
-// The phase of a symbol's migration to another cluster (docs/clusters.md). The map keeps each
-// symbol's last migration, because the next one needs a higher number.
+// The phase of a symbol's migration to another cluster (docs/operate/clusters.md). The map keeps
+// each symbol's last migration, because the next one needs a higher number.
 enum class MigrationPhase : std::uint8_t {
   kMigrating,  // the map lists the source as owner
   kAssigned,   // the target has opened the symbol, and the map lists the target as owner

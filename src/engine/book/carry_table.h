@@ -1,4 +1,4 @@
-// The carries of the orders whose totals are rounded once: §2 of docs/matching.md.
+// The carries of the orders whose totals are rounded once: §2 of docs/reference/matching.md.
 //
 // A carry is a fraction of one quote unit: what a buy order has paid beyond the exact value of its
 // fills, or what a sell order has not received yet. The order's next fill uses it.

@@ -1,6 +1,6 @@
 // Since rules 8, a registered account has no row until a command stores something for it. Until
 // then, slot 0 of each table stands for the account: no balances, orders or profile.
-// docs/matching.md, "Registered accounts", has the rules.
+// docs/reference/matching.md, "Registered accounts", has the rules.
 #pragma once
 
 #include <cstdint>

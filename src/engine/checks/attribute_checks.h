@@ -1,5 +1,5 @@
-// Validates orders with attributes: stops (§13 of docs/matching.md), icebergs (§15) and pegged
-// orders (§18).
+// Validates orders with attributes: stops (§13 of docs/reference/matching.md), icebergs (§15) and
+// pegged orders (§18).
 //
 // `is_pending` means that the order enters the market later, so the checks that depend on the last
 // price are skipped.

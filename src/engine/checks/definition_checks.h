@@ -1,4 +1,4 @@
-// Validates the definitions of assets and symbols: §7 of docs/matching.md.
+// Validates the definitions of assets and symbols: §7 of docs/reference/matching.md.
 #pragma once
 
 #include <cstdint>

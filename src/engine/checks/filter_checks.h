@@ -1,5 +1,5 @@
-// A symbol's filters on price, quantity and notional: checks 13 to 21 in §4 of docs/matching.md.
-// Each function returns NONE or the first filter that fails.
+// A symbol's filters on price, quantity and notional: checks 13 to 21 in §4 of
+// docs/reference/matching.md. Each function returns NONE or the first filter that fails.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // What the pending legs of an order list will need when its working order is filled: §14 of
-// docs/matching.md. The list locks that amount ahead, because an order on another cluster may
-// fetch any free balance in the meantime.
+// docs/reference/matching.md. The list locks that amount ahead, because an order on another cluster
+// may fetch any free balance in the meantime.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Validates order lists: §14 of docs/matching.md.
+// Validates order lists: §14 of docs/reference/matching.md.
 #pragma once
 
 #include "engine/state/current_command.h"

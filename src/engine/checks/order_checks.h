@@ -1,5 +1,5 @@
 // Validates plain orders and changes to open orders. The numbers of the checks, and the sequence in
-// which they run, are those of §4 in docs/matching.md.
+// which they run, are those of §4 in docs/reference/matching.md.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// Whether an account may place a well-formed order now: checks 22 to 26 in §4 of docs/matching.md.
+// Whether an account may place a well-formed order now: checks 22 to 26 in §4 of
+// docs/reference/matching.md.
 #pragma once
 
 #include <cstddef>

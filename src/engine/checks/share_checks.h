@@ -1,5 +1,5 @@
-// Whether a customer may take more of a pool: "Shares" in docs/matching.md. Before rules 9, only
-// the pool's size counts. `account` is kNoAccount for an account without a row.
+// Whether a customer may take more of a pool: "Shares" in docs/reference/matching.md. Before rules
+// 9, only the pool's size counts. `account` is kNoAccount for an account without a row.
 //
 // Cost: a comparison while half of the pool is free, and then a sum over the customer's accounts.
 #pragma once

@@ -1,4 +1,4 @@
-// The commands of the venue's operators: §§7 and 17 of docs/matching.md.
+// The commands of the venue's operators: §§7 and 17 of docs/reference/matching.md.
 //
 // Each handler takes a command of valid shape. A handler that returns a reason other than NONE has
 // changed nothing and written nothing; the caller writes the Reject.

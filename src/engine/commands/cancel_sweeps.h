@@ -1,5 +1,5 @@
 // Finishes the CancelAlls that were too large for their entries, and responds to them: "Bounded
-// work" in docs/matching.md. Each entry serves one account, in turn.
+// work" in docs/reference/matching.md. Each entry serves one account, in turn.
 //
 // However many requests an account sends, they share its sweep, and each ends within two passes.
 #pragma once

@@ -1,4 +1,4 @@
-// Cancel on disconnect: "Order guards" in docs/matching.md.
+// Cancel on disconnect: "Order guards" in docs/reference/matching.md.
 //
 // Every command of a binary connection with cancel on disconnect has a guard flag. So the engine
 // learns of the connection with its first order in each ingress epoch, and no order can overtake

@@ -1,4 +1,4 @@
-// The commands that credit, hold and reverse deposits: "Deposits" in docs/matching.md.
+// The commands that credit, hold and reverse deposits: "Deposits" in docs/reference/matching.md.
 //
 // For each asset, the custody holds the net deposits, the held deposits and the dust, less the
 // shortfalls. Every command here keeps that sum exact.

@@ -1,4 +1,4 @@
-// The accounts of a firm's drop copy: "A firm's drop copy" in docs/matching.md.
+// The accounts of a firm's drop copy: "A firm's drop copy" in docs/reference/matching.md.
 #pragma once
 
 #include <cstddef>

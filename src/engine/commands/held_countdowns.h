@@ -1,4 +1,5 @@
-// Keeps orders under their countdown through a migration: "Order guards" in docs/matching.md.
+// Keeps orders under their countdown through a migration: "Order guards" in
+// docs/reference/matching.md.
 //
 // No cluster may cancel the orders of a frozen symbol. So their deadlines are held, travel with the
 // symbol, and take effect on whichever cluster opens it. A renewal can overtake a deadline on its

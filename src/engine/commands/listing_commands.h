@@ -1,4 +1,4 @@
-// Renames assets and delists spot symbols: §7 of docs/matching.md.
+// Renames assets and delists spot symbols: §7 of docs/reference/matching.md.
 //
 // Each handler takes a command of valid shape. A handler that returns a reason other than NONE has
 // changed nothing and written nothing; the caller writes the Reject.

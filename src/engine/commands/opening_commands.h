@@ -1,4 +1,5 @@
-// The balances that customers bring from another system: "Opening balances" in docs/matching.md.
+// The balances that customers bring from another system: "Opening balances" in
+// docs/reference/matching.md.
 //
 // Their receipts share the custody's table of receipts, and never expire.
 #pragma once

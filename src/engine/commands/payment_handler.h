@@ -1,5 +1,5 @@
-// The base of the classes that handle custody commands ("Custody" in docs/matching.md), with the
-// steps that they share.
+// The base of the classes that handle custody commands ("Custody" in docs/reference/matching.md),
+// with the steps that they share.
 //
 // Each handler takes a command of valid shape. A handler that returns a reason other than NONE has
 // changed nothing, except that old receipts may have expired; the caller writes the Reject.

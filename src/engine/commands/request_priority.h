@@ -1,5 +1,5 @@
 // What becomes of a request when its customer's share of the request table is used up: "Shares" in
-// docs/matching.md.
+// docs/reference/matching.md.
 #pragma once
 
 #include <cstddef>

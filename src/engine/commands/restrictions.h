@@ -1,4 +1,5 @@
-// Restricts the accounts of a customer who owes money: "Restricted accounts" in docs/matching.md.
+// Restricts the accounts of a customer who owes money: "Restricted accounts" in
+// docs/reference/matching.md.
 //
 // A restricted account is DISABLED, so no request can pass its funds to an accomplice. Unlike a frozen
 // account, it keeps its stops on contracts, and can close positions near the mark. An operator's

@@ -1,4 +1,4 @@
-// The rule of two operators: docs/matching.md, "A second operator".
+// The rule of two operators: docs/reference/matching.md, "A second operator".
 #pragma once
 
 #include <cstddef>

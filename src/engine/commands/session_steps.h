@@ -1,4 +1,5 @@
-// SessionStep, and the life cycle of durable sessions: "Durable sessions" in docs/matching.md.
+// SessionStep, and the life cycle of durable sessions: "Durable sessions" in
+// docs/reference/matching.md.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// Sets and lists fee tiers and the parts of account profiles: §17 of docs/matching.md.
+// Sets and lists fee tiers and the parts of account profiles: §17 of docs/reference/matching.md.
 //
 // Lifetime: one command or query.
 #pragma once

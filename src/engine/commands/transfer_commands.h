@@ -1,5 +1,5 @@
 // The commands that transfer funds between clusters: "Transfers between clusters" in
-// docs/matching.md.
+// docs/reference/matching.md.
 //
 // Each handler takes a command of valid shape. A handler that returns a reason other than NONE has
 // changed nothing and written nothing; the caller writes the Reject.

@@ -1,5 +1,5 @@
 // The limits that rules 9 put on what one customer can take from the others: "Shares" in
-// docs/matching.md.
+// docs/reference/matching.md.
 //
 // A log has all limits or none. The code tests each one by name, so that the greedy customer in
 // testing/fairness can take a single limit out and show that it is needed.

@@ -1,5 +1,6 @@
 // The safeguards of rules 8 to 10: no account withdraws funds that were never deposited, and no
-// honest trader pays for that. docs/solvency.md explains each of them under the same name.
+// honest trader pays for that. docs/internals/solvency.md explains each of them under the same
+// name.
 //
 // A log has all safeguards of its rules. The code tests each one by name, so that the adversary in
 // testing/solvency can disable a single safeguard and show that it is needed.

@@ -1,4 +1,4 @@
-// Writes the ledger's Posting events, since rules 8 (docs/ledger.md).
+// Writes the ledger's Posting events, since rules 8 (docs/operate/ledger.md).
 //
 // A posting takes no event index. Within a command, another event must follow it, so that a client
 // still receives the command's last event.

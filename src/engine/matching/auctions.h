@@ -1,4 +1,4 @@
-// Call auctions: §16 of docs/matching.md.
+// Call auctions: §16 of docs/reference/matching.md.
 //
 // During the call phase, orders rest even if they cross. At its end the book uncrosses at a single
 // price. Only the entries' timestamps decide when, so all replicas agree, also after a failover.

@@ -1,5 +1,5 @@
 // Order lists (OCO, OTO and OTOCO): what happens to a list when one of its orders trades or ends.
-// §14 of docs/matching.md describes the rules, and state/order_locks.h the lists' locks.
+// §14 of docs/reference/matching.md describes the rules, and state/order_locks.h the lists' locks.
 //
 // `list` is always a slot in the ListTable.
 #pragma once

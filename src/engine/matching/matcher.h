@@ -1,5 +1,5 @@
 // Takes validated orders through their life: placement, matching, resting, change and end. §§5 and
-// 6 of docs/matching.md describe the rules. No method here can fail.
+// 6 of docs/reference/matching.md describe the rules. No method here can fail.
 //
 // The Matcher owns four helpers, which call back into it: StopOrders, ContingentOrders, Auctions
 // and MassCancels.

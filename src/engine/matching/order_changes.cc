@@ -1,4 +1,4 @@
-// The Matcher's handling of replacements, amendments and cancels: §6 of docs/matching.md.
+// The Matcher's handling of replacements, amendments and cancels: §6 of docs/reference/matching.md.
 
 #include <array>
 #include <cstdint>

@@ -1,5 +1,5 @@
 // The Matcher's handling of a match between orders of one account or trade group: §5 of
-// docs/matching.md.
+// docs/reference/matching.md.
 
 #include <algorithm>
 #include <cstdint>

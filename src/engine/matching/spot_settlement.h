@@ -1,5 +1,5 @@
 // The amounts and fees of a spot fill, and their booking in the ledger: §§5 and 17 of
-// docs/matching.md.
+// docs/reference/matching.md.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// Triggers stop orders, trailing stops included, and activates them: §13 of docs/matching.md.
+// Triggers stop orders, trailing stops included, and activates them: §13 of
+// docs/reference/matching.md.
 //
 // A triggered order joins its symbol's `triggered` queue, as does a leg that its list has released.
 // One log entry activates only a limited number of queued orders; the next entry continues.

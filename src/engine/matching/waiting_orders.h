@@ -1,4 +1,4 @@
-// Lets a mass cancel end the orders that wait for funds: §11 of docs/matching.md.
+// Lets a mass cancel end the orders that wait for funds: §11 of docs/reference/matching.md.
 //
 // The engine does not hold such an order; a gateway or an edge sends it again. So the engine
 // remembers the recent mass cancels, and rejects the order if one has followed its shortfall.

@@ -1,5 +1,5 @@
-// The commands and queries that migrate a symbol between clusters: docs/matching.md, "Symbol
-// migration".
+// The commands and queries that migrate a symbol between clusters: docs/reference/matching.md,
+// "Symbol migration".
 //
 // A symbol that is not open on this cluster has the status CLOSED, so every order command rejects
 // it. The Reporter then gives the reason SYMBOL_MOVES. The SymbolMigration keeps the real status.

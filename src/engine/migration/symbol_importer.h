@@ -1,4 +1,5 @@
-// Builds a symbol from the parts that another cluster sends: docs/matching.md, "Symbol migration".
+// Builds a symbol from the parts that another cluster sends: docs/reference/matching.md, "Symbol
+// migration".
 //
 // The source may still trade the symbol, so a part arrives again when it has changed. Each part is
 // validated on its own; MigrationCommands checks the whole before it opens the symbol. Until then

@@ -1,4 +1,5 @@
-// Ties a take profit and a stop loss, the *exits*, to an opening order: docs/futures-rules.md.
+// Ties a take profit and a stop loss, the *exits*, to an opening order:
+// docs/reference/futures-rules.md.
 //
 // The exits come first and name the opening order by its client order id, so its first fill is
 // already protected. An exit without lots to close is in Stage::kPending, where nothing triggers it.

@@ -1,5 +1,5 @@
 // Predicts which matches on a perpetual contract the accounts can bear, without changing the state:
-// "A match" in docs/futures-rules.md.
+// "A match" in docs/reference/futures-rules.md.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,6 @@
 // Validates orders on perpetual contracts. The letters of the checks are those of
-// docs/futures-rules.md. Each check returns NONE or the first reason to reject, and changes no state.
+// docs/reference/futures-rules.md. Each check returns NONE or the first reason to reject, and
+// changes no state.
 #pragma once
 
 #include <cstdint>

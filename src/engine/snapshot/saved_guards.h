@@ -1,4 +1,4 @@
-// The snapshot section of the GuardTable: see docs/formats/snapshot.md.
+// The snapshot section of the GuardTable: see docs/reference/formats/snapshot.md.
 #pragma once
 
 #include "base/state_machine.h"

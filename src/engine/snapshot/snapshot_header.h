@@ -1,4 +1,5 @@
-// The header of the engine's part of a snapshot. docs/formats/snapshot.md describes the rest.
+// The header of the engine's part of a snapshot. docs/reference/formats/snapshot.md describes the
+// rest.
 #pragma once
 
 #include <cstdint>

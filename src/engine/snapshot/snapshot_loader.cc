@@ -344,7 +344,7 @@ Status LoadContracts(const Loading& in) {
              : LoadPerpetuals(in.state, in.perpetuals, in.reader, in.header.contracts);
 }
 
-// Reads what rules 8 add outside the perpetual contracts: see docs/solvency.md.
+// Reads what rules 8 add outside the perpetual contracts: see docs/internals/solvency.md.
 Status LoadSolvency(const Loading& in) {
   if (in.header.rules < kRulesOfSolvency) {
     return Status::Ok();

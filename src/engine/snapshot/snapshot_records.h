@@ -1,5 +1,5 @@
 // The records of the engine's part of a snapshot, which follow the SnapshotHeader.
-// docs/formats/snapshot.md gives their order and describes the frame around them.
+// docs/reference/formats/snapshot.md gives their order and describes the frame around them.
 //
 // These records are the file format, so they never change: a new field needs a new version or a
 // record of its own. The in-memory records may change at any time, because the functions below copy

@@ -236,7 +236,7 @@ bool SaveLimits(const EngineState& state, SnapshotWriter& writer) {
   });
 }
 
-// Writes what rules 8 add outside the perpetual contracts: see docs/solvency.md.
+// Writes what rules 8 add outside the perpetual contracts: see docs/internals/solvency.md.
 bool SaveSolvency(const EngineState& state, SnapshotWriter& writer) {
   const auto save_floor = [&](std::uint32_t asset) {
     return WriteRecord(writer, state.ledger.Totals(asset).fee_floor);

@@ -1,5 +1,5 @@
 // The account profiles: each account's fee rates, the trading volume that decides its fee tier, and
-// its trade group. §17 of docs/matching.md has the rules.
+// its trade group. §17 of docs/reference/matching.md has the rules.
 //
 // Shape: one row per account slot. A row takes memory only once the account has a profile, or has
 // traded while fee tiers existed.

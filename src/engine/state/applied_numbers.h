@@ -1,5 +1,5 @@
 // Each source's most recent deposits and withdrawals, kept since rules 8. They let the engine tell
-// a retry from a different command with the same number: §7 of docs/matching.md.
+// a retry from a different command with the same number: §7 of docs/reference/matching.md.
 //
 // Shape: a ring per source index. A ring takes memory only once it has an entry.
 // Cost: at most kRemembered comparisons.

@@ -1,4 +1,4 @@
-// The replicated state of deposits and withdrawals: "Custody" in docs/matching.md.
+// The replicated state of deposits and withdrawals: "Custody" in docs/reference/matching.md.
 //
 // Only open withdrawals and held deposits are stored whole. Every payment leaves a receipt, which
 // recognises a repeat. Old receipts expire, but no deposit is ever credited a second time. The

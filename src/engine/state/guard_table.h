@@ -1,4 +1,5 @@
-// The replicated state that ends a dead client's orders: "Order guards" in docs/matching.md.
+// The replicated state that ends a dead client's orders: "Order guards" in
+// docs/reference/matching.md.
 //
 // The table has its own memory, which an engine reserves at its first use. Other orders pay nothing
 // for it: a binding names its order, so nobody has to erase it when the order ends.

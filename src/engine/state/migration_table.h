@@ -1,5 +1,5 @@
 // This cluster's view of the symbols that have migrated between clusters, or are migrating. §12 of
-// docs/matching.md has the rules.
+// docs/reference/matching.md has the rules.
 //
 // Shape: one record for each symbol that a migration has ever named, in order of first use. There
 // are few, so they have no index.

@@ -1,5 +1,6 @@
 // The replicated state of work that is too large for one entry: "Bounded work" in
-// docs/matching.md. The tables have their own memory, which an engine reserves at their first use.
+// docs/reference/matching.md. The tables have their own memory, which an engine reserves at their
+// first use.
 #pragma once
 
 #include <algorithm>

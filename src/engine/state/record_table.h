@@ -1,4 +1,4 @@
-// The replicated records of the services: "Records" in docs/matching.md.
+// The replicated records of the services: "Records" in docs/reference/matching.md.
 //
 // Records differ a thousandfold in size and need two orders, so these tables alone use the heap.
 // The capacity in each command bounds them. Writing a snapshot does not allocate.

@@ -1,4 +1,4 @@
-// Which of its account's places a session takes: "Durable sessions" in docs/matching.md.
+// Which of its account's places a session takes: "Durable sessions" in docs/reference/matching.md.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The replicated state of durable sessions: "Durable sessions" in docs/matching.md.
+// The replicated state of durable sessions: "Durable sessions" in docs/reference/matching.md.
 //
 // An order changes only its connection's row, which is small so that its digest is cheap. The table
 // has its own memory, which an engine reserves for its first session.

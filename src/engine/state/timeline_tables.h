@@ -1,5 +1,5 @@
-// The replicated state of timelines: "Timelines" in docs/matching.md. The tables have their own
-// memory, which an engine reserves for its first crossing or TimelineStep.
+// The replicated state of timelines: "Timelines" in docs/reference/matching.md. The tables have
+// their own memory, which an engine reserves for its first crossing or TimelineStep.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// This cluster's view of the funds in transit to and from other clusters. §11 of docs/matching.md
-// has the rules.
+// This cluster's view of the funds in transit to and from other clusters. §11 of
+// docs/reference/matching.md has the rules.
 //
 // Each peer cluster has a pair of counters, for outgoing and for incoming transfers. An outgoing
 // transfer is open until its target credits or refuses it. A transfer that this cluster has refused

@@ -1,5 +1,5 @@
-// Makes a state safe for those who may know entries that it lacks. docs/matching.md, "Timelines",
-// has the reason for each change.
+// Makes a state safe for those who may know entries that it lacks. docs/reference/matching.md,
+// "Timelines", has the reason for each change.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Applies TimelineStep: "Timelines" in docs/matching.md. Every step can be repeated.
+// Applies TimelineStep: "Timelines" in docs/reference/matching.md. Every step can be repeated.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // The errors of the Binance API: HTTP status, code and text, exactly as Binance clients expect
-// them. The table is in api_error.cc, and docs/api.md lists it for clients.
+// them. The table is in api_error.cc, and docs/trade/api.md lists it for clients.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Traces individual requests, so that operators can see where the time went: `lockstep trace`
-// (docs/operations.md, "Follow one request").
+// (docs/operate/operations.md, "Follow one request").
 //
 // Shape: a client labels its request with the header X-Request-Id. Each process on the path records
 // when it received the request, when it responded, and the next process's trace. The result is one

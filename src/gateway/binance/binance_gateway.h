@@ -1,5 +1,5 @@
 // The Binance-compatible spot and futures APIs: REST and the WebSocket API over the rings,
-// independent of any transport. docs/api.md describes them for clients.
+// independent of any transport. docs/trade/api.md describes them for clients.
 //
 // Shape: there are one or more trading loops, each with its own connections and its own reader of
 // the event ring. A response is sent when its command's events arrive, and only committed commands

@@ -1,6 +1,6 @@
 // Statements and trial balances as JSON and CSV, and a statement's cursor as text.
 //
-// Shape: docs/ledger.md lists the fields.
+// Shape: docs/operate/ledger.md lists the fields.
 // Threads: any.
 #pragma once
 

@@ -1,5 +1,5 @@
 // The binary gateway: SBE messages over TCP, framed by the FIX Simple Open Framing Header.
-// docs/protocol.md describes what a client sees.
+// docs/trade/protocol.md describes what a client sees.
 //
 // Shape: each loop is a thread that serves its clients' sockets and reads the event ring. The first
 // loop accepts connections and distributes them round-robin. A slow, silent or broken client costs

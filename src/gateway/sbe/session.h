@@ -2,7 +2,7 @@
 // outbound ones.
 //
 // A session has no socket: bytes enter through OnBytes and leave through outbound(). States
-// (docs/protocol.md):
+// (docs/trade/protocol.md):
 //
 //   kAwaitingLogon  until a Logon is accepted
 //   kLoggingOn      until the engine has reported the account's last private sequence

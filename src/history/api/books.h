@@ -1,4 +1,5 @@
-// The gateways' interface to the ledger and the stored payments. docs/ledger.md explains the books.
+// The gateways' interface to the ledger and the stored payments. docs/operate/ledger.md explains
+// the books.
 //
 // Units: amounts are in the asset's smallest unit. A credit is positive, a debit negative.
 // Lifetime and threads: the same as the HistoryView that returns the BooksView.

@@ -1,7 +1,7 @@
 // A chunk: consecutive ledger entries of one account, stored as a single database row. A fill has
 // three ledger rows, and a database row for each would double history's work.
 //
-// Shape: docs/formats/history.md.
+// Shape: docs/reference/formats/history.md.
 // Threads: one.
 #pragma once
 

@@ -3,7 +3,7 @@
 //
 // Shape: the block's key is the key of its last row, with the table's letter in upper case. Blocks
 // never overlap, so the first block at or after a row's key is the only one that can hold the row.
-// docs/formats/history.md describes the value.
+// docs/reference/formats/history.md describes the value.
 // Threads: one for each object.
 #pragma once
 

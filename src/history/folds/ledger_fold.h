@@ -1,5 +1,5 @@
 // Turns spot fills, position updates and postings into the ledger's chunks and totals.
-// docs/ledger.md lists the rows that each event gives.
+// docs/operate/ledger.md lists the rows that each event gives.
 //
 // The ledger opens with rules 8. The engine posts the opening balances as of the end of the log entry
 // that activates them, so only the fills of later entries are booked.

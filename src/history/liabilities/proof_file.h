@@ -1,4 +1,4 @@
-// The file that holds a proof of liabilities: docs/liabilities.md. It lists every account's
+// The file that holds a proof of liabilities: docs/operate/liabilities.md. It lists every account's
 // balances, so it is as confidential as a snapshot.
 //
 // Threads: any. A reader sees either the old file or the new one.

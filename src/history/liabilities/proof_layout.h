@@ -1,4 +1,4 @@
-// The records of a proof file, which its writer and reader share: docs/liabilities.md.
+// The records of a proof file, which its writer and reader share: docs/operate/liabilities.md.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// The hashes of a Merkle sum tree. docs/liabilities.md specifies them for customers.
+// The hashes of a Merkle sum tree. docs/operate/liabilities.md specifies them for customers.
 //
 // Units: amounts and sums are in the asset's smallest unit. They are never negative, and the caller
 // ensures that their total fits int64.

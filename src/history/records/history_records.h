@@ -1,6 +1,6 @@
 // The row formats of the store: each kind has one fixed record of little-endian numbers, whose
-// first byte is the version. An order's two client ids follow its record. docs/formats/history.md
-// has the formats as tables.
+// first byte is the version. An order's two client ids follow its record.
+// docs/reference/formats/history.md has the formats as tables.
 //
 // A record does not repeat the key's fields (account, symbol, ids, open time), and the Decode
 // functions leave those fields unchanged.

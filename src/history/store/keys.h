@@ -4,7 +4,7 @@
 // A series is the part of a table that grows at its end: the rows of one account and symbol, or of
 // one symbol.
 //
-// Shape: at most kMaxBytes. docs/formats/history.md lists the tables.
+// Shape: at most kMaxBytes. docs/reference/formats/history.md lists the tables.
 // Threads: any; keys are plain values.
 #pragma once
 

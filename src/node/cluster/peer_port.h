@@ -1,8 +1,8 @@
 // A node's second HTTP port, for the requests of the other members and the standby.
 //
 // The port listens at the member's `host`, like the UDP ports, so one tunnel and one firewall rule
-// protect all traffic between members (docs/wireguard.md). It has no TLS, and serves only /cluster.
-// Requests need the same signatures as on the public port.
+// protect all traffic between members (docs/operate/network.md#wireguard). It has no TLS, and
+// serves only /cluster. Requests need the same signatures as on the public port.
 //
 // Lifetime: the owner stops the loop, then calls Close, then destroys the loop and the handlers.
 // Threads: the owner's; the handlers run on the loop.

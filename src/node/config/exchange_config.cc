@@ -465,7 +465,7 @@ Status CheckAuthPlacement(const ExchangeConfig& config) {
             "a cluster of several members cannot embed the Auth service, because each node would "
             "give the same account ids to other users. Run `lockstep auth --data DATA/auth serve` "
             "on the existing users, and name it in [auth] service; or set [auth] store = "
-            "\"log\" (docs/backup.md)"};
+            "\"log\" (docs/recover/backup.md)"};
   }
   return Status::Ok();
 }

@@ -71,7 +71,7 @@ struct CoordinatorConfig {
   std::string cluster = "A";  // name of this process's cluster in the map
 };
 
-// See docs/timelines.md.
+// See docs/recover/timelines.md.
 struct TimelineConfig {
   // Whether a new timeline closes the markets. Unset: only after a promotion.
   std::optional<bool> closes_markets;
@@ -103,13 +103,13 @@ struct ExchangeConfig {
   // Empty for a standalone exchange with a journal. Otherwise this process is member `member`.
   std::vector<ClusterMember> members;
   std::int32_t member = -1;
-  // The node at the second site, with the id -1 (docs/standby.md).
+  // The node at the second site, with the id -1 (docs/recover/standby.md).
   std::optional<ClusterMember> standby;
   // This process is that node: `member` is -1, and `members` is the cluster that it follows.
   bool is_standby = false;
   // The cluster takes orders for this long after it has last heard from the standby; 0: no limit.
   std::int64_t standby_lease_seconds = 0;
-  // The backup store that confirms payments (docs/offsite.md); empty: none.
+  // The backup store that confirms payments (docs/recover/standby.md#payments-wait); empty: none.
   std::string offsite_store;
   std::string backup_key;  // the file with the key of backup stores; empty: they are not encrypted
   AeronOptions aeron;      // the process sets members, directory, clock and jars

@@ -1,7 +1,7 @@
 // The secret with which a cluster's members recognise each other over HTTP.
 //
 // It derives from [auth] secret if that is set, otherwise from the master key of the API keys, which
-// is the same on every node (docs/operations.md).
+// is the same on every node (docs/operate/operations.md).
 #pragma once
 
 #include <string>

@@ -10,13 +10,15 @@ namespace {
 
 // In both checks, `lacking` names the nodes without the protection; empty: all have it.
 MachineCheck WireGuardCheck(const std::string& lacking) {
-  return {.outcome = lacking.empty() ? CheckOutcome::kGood : CheckOutcome::kAdvice,
-          .subject = "wireguard",
-          .text = lacking.empty()
-                      ? "the routes between the members lead through WireGuard"
-                      : lacking +
-                            ": not all routes to the other members lead through WireGuard, so a "
-                            "host on their network can read and forge the log (docs/wireguard.md)"};
+  return {
+      .outcome = lacking.empty() ? CheckOutcome::kGood : CheckOutcome::kAdvice,
+      .subject = "wireguard",
+      .text =
+          lacking.empty()
+              ? "the routes between the members lead through WireGuard"
+              : lacking +
+                    ": not all routes to the other members lead through WireGuard, so a host on "
+                    "their network can read and forge the log (docs/operate/network.md#wireguard)"};
 }
 
 MachineCheck PeerPortCheck(const std::string& lacking) {
@@ -26,7 +28,7 @@ MachineCheck PeerPortCheck(const std::string& lacking) {
                                   : lacking +
                                         ": HTTP requests to other members go to their `rest` "
                                         "addresses. Set `peer_port` for every member, so that only "
-                                        "members can respond (docs/wireguard.md)"};
+                                        "members can respond (docs/operate/network.md#wireguard)"};
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
-// The checks of `lockstep doctor` for the traffic between members (docs/wireguard.md). They only
-// give advice, because a network may be protected in ways that a node cannot see. A cluster on one
-// machine gets no checks.
+// The checks of `lockstep doctor` for the traffic between members
+// (docs/operate/network.md#wireguard). They only give advice, because a network may be protected in
+// ways that a node cannot see. A cluster on one machine gets no checks.
 #pragma once
 
 #include <vector>

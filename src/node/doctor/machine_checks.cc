@@ -323,7 +323,7 @@ void CheckOperators(const ExchangeConfig& config, Checks& checks) {
     checks.Add(CheckOutcome::kAdvice, "operators",
                fmt::format("one operator can {}create money with a transfer, take it with fees or "
                            "deposit addresses, and trade for a customer after a reset: set "
-                           "[operators] separate_duties (docs/admin.md#turn-it-on)",
+                           "[operators] separate_duties (docs/operate/admin.md#turn-it-on)",
                            rule.thresholds.empty() ? "credit any amount, " : ""));
   }
   if (config.binary_limits.trade_moves_funds) {
@@ -402,10 +402,11 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes, b
                            command));
   }
   if (leader != nullptr && leader->status->rules < kRulesOfSolvency) {
-    checks.Add(CheckOutcome::kAdvice, "rules",
-               fmt::format("the log follows rules {}, under which traders can take money from the "
-                           "funds and the fee account: activate rules {} (docs/solvency.md)",
-                           leader->status->rules, kRulesOfSolvency));
+    checks.Add(
+        CheckOutcome::kAdvice, "rules",
+        fmt::format("the log follows rules {}, under which traders can take money from the "
+                    "funds and the fee account: activate rules {} (docs/internals/solvency.md)",
+                    leader->status->rules, kRulesOfSolvency));
   }
   const std::vector<DigestAt> own = digests.back();
   digests.pop_back();

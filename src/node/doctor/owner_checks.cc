@@ -174,7 +174,7 @@ std::vector<MachineCheck> CheckAccountOwners(const ExchangeConfig& config) {
         result(CheckOutcome::kFault,
                "ids may have collided: these accounts were in use before their owners got them: " +
                    SomeAccounts(findings->collided) +
-                   ". Freeze them, and read their ledger (docs/auth.md)"));
+                   ". Freeze them, and read their ledger (docs/operate/auth.md)"));
   }
   if (!findings->unowned.empty()) {
     checks.push_back(result(CheckOutcome::kAdvice,

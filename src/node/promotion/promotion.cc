@@ -257,7 +257,8 @@ void Promotion::WriteReport(const SeedSummary& summary) {
   }
   if (needs_manual_repair && !config_.coordinator.service.empty()) {
     record_.report +=
-        "Reconcile the transfers before you change the Coordinator's map: see docs/promotion.md.\n";
+        "Reconcile the transfers before you change the Coordinator's map: see "
+        "docs/recover/standby.md.\n";
   }
   record_.report_json = JsonObject([&](JsonWriter& json) {
     json.Field("complete", is_complete_);

@@ -253,7 +253,7 @@ Status CheckNodeParts(const ExchangeConfig& config) {
   const std::string advice =
       std::string("To begin without the data of this node, start it once with ") + kBeginAnewOption;
   if (!config.heals || config.members.size() == 1) {
-    return Lost(lost, "Restore a backup, or reseed the node (docs/backup.md). " + advice);
+    return Lost(lost, "Restore a backup, or reseed the node (docs/recover/backup.md). " + advice);
   }
   if (const auto record = ReadHealRecord(data); record && !record->due.empty()) {
     return Status::Ok();

@@ -236,7 +236,7 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
   }
   const Status noted = RecordHealDue(config.data_directory, why, seen, SystemClock().WallNs());
   if (!noted.ok()) {
-    LogError("heal", "this node cannot heal automatically: {}. See docs/healing.md",
+    LogError("heal", "this node cannot heal automatically: {}. See docs/recover/healing.md",
              noted.message());
     return;
   }

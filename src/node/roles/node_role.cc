@@ -35,7 +35,7 @@ Status CheckSettingsFor(ServerCommand command, const ExchangeConfig& config) {
     return {StatusCode::kInvalidArgument,
             "a cluster of several members cannot embed the Coordinator, because each node would "
             "have a map of its own. Run `lockstep coordinator --home NODES`, and name it in "
-            "[coordinator] service (docs/clusters.md)"};
+            "[coordinator] service (docs/operate/clusters.md)"};
   }
   return CheckAuthPlacement(config);
 }
@@ -61,7 +61,7 @@ Status NodeRole::RefuseStandbyData() const {
   }
   if (IsStandbyDirectory(data)) {
     return {StatusCode::kInvalidArgument,
-            data + " holds a standby's data: promote it first (docs/promotion.md)"};
+            data + " holds a standby's data: promote it first (docs/recover/standby.md)"};
   }
   return Status::Ok();
 }

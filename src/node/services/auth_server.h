@@ -1,4 +1,4 @@
-// The Auth service as a separate process with one HTTP port: docs/auth.md.
+// The Auth service as a separate process with one HTTP port: docs/operate/auth.md.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The Coordinator as a separate process with one HTTP port: docs/clusters.md.
+// The Coordinator as a separate process with one HTTP port: docs/operate/clusters.md.
 #pragma once
 
 #include <memory>

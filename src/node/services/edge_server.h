@@ -1,4 +1,4 @@
-// An edge as a separate process: one HTTP port in front of all clusters, docs/clusters.md.
+// An edge as a separate process: one HTTP port in front of all clusters, docs/operate/clusters.md.
 //
 // Shape: an edge's only state is a copy of the map, so several edges may run behind one proxy.
 // Threads: each trading loop relays its clients' requests on its own connections to the nodes. Each

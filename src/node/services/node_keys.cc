@@ -85,7 +85,7 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
   } else if (keys->local_->size() == 0 && !config.dev) {
     LogWarning("keys",
                "{}/keys.sealed has none, so no user or operator can log on; with --auth users "
-               "create their own (docs/auth.md)",
+               "create their own (docs/operate/auth.md)",
                config.KeyDirectory());
   }
   LOCKSTEP_ASSIGN_OR_RETURN(auto key,
@@ -117,7 +117,7 @@ Result<LogLocation> NodeKeys::LocateLog(const ExchangeConfig& config) {
         MasterKey::Load(data_part::kMasterKey.In(data_part::kAuth.In(config.data_directory)));
     if (!key) {
       return Error(StatusCode::kInvalidArgument,
-                   "every node needs the Auth service's master key (docs/auth.md): " +
+                   "every node needs the Auth service's master key (docs/operate/auth.md): " +
                        key.error().message());
     }
   }

@@ -55,7 +55,7 @@ HttpReply PageHandler::BuildReply(const HttpRequest& request) const {
   const auto file = std::ranges::find(files_, path, &PageFile::path);
   if (file == files_.end()) {
     return PlainText(404, files_.empty() ? "This program was built without its web page: "
-                                           "./dev build includes it (docs/web.md).\n"
+                                           "./dev build includes it (docs/trade/web.md).\n"
                                          : "There is nothing at this path.\n");
   }
   const bool accepts_gzip = ListsToken(request.Header("Accept-Encoding"), "gzip");

@@ -28,7 +28,7 @@ namespace {
 // Enough to keep the engine busy during the next download.
 constexpr std::size_t kMaxUnappliedChunks = 4;
 
-// A restart would not help. docs/operations.md lists the exit codes.
+// A restart would not help. docs/operate/operations.md lists the exit codes.
 [[noreturn]] void ExitForBadData(const Status& reason, const std::string& directory) {
   LogError("standby", "ALARM: {}. For a new base copy, rename {}/cluster and start the standby",
            reason.message(), directory);

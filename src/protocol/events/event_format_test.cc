@@ -152,7 +152,7 @@ class SchemaText {
 
  private:
   static constexpr std::string_view kHead = R"(<?xml version="1.0" encoding="UTF-8"?>
-<!-- The event stream: see docs/events.md. include/lockstep/events.h describes each field. Generated: src/protocol/events/README.md says how. -->
+<!-- The event stream: see docs/trade/events.md. include/lockstep/events.h describes each field. Generated: src/protocol/events/README.md says how. -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="lockstep.events" id="{}" version="0" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
@@ -205,7 +205,7 @@ TEST(EventFormatTest, TheSchemaAndThePageHaveEveryField) {
   }
   EXPECT_EQ(ReadWholeTextFile(path).value_or(""), schema.Finish());
 
-  const std::string page = ReadWholeTextFile(root + "/docs/events.md").value_or("");
+  const std::string page = ReadWholeTextFile(root + "/docs/trade/events.md").value_or("");
   ForEachBody([&]<class Body>(Body body) {
     const std::size_t at = page.rfind(fmt::format("\n| `{}` |", EventLayout<Body>::kName));
     ASSERT_NE(at, std::string::npos) << EventLayout<Body>::kName;

@@ -1,5 +1,5 @@
 // The JSON that nodes and Coordinators exchange during a symbol migration: the migration's state in
-// a cluster's log, and the symbol's parts. See docs/openapi-admin.yaml.
+// a cluster's log, and the symbol's parts. See docs/reference/openapi-admin.yaml.
 #pragma once
 
 #include <cstddef>

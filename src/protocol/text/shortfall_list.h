@@ -1,5 +1,5 @@
 // The JSON in which nodes and Coordinators exchange the funds that waiting orders lack. See
-// docs/openapi-admin.yaml.
+// docs/reference/openapi-admin.yaml.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // The JSON that nodes and Coordinators exchange about transfers between clusters. See
-// docs/openapi-admin.yaml.
+// docs/reference/openapi-admin.yaml.
 #pragma once
 
 #include <cstdint>

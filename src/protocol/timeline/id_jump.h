@@ -1,4 +1,5 @@
-// Tells a jump of a symbol's trade ids (docs/timelines.md) from a run of trades that a reader lacks.
+// Tells a jump of a symbol's trade ids (docs/recover/timelines.md) from a run of trades that a
+// reader lacks.
 #pragma once
 
 #include <cstdint>

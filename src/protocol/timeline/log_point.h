@@ -1,5 +1,6 @@
 // A point names one state of one cluster's log. A witness keeps the last point that it was given
-// and sends it back, so that a cluster notices when it has gone back in time (docs/timelines.md).
+// and sends it back, so that a cluster notices when it has gone back in time
+// (docs/recover/timelines.md).
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // A log that may have lost entries continues on a new timeline. These records describe it, and the
-// steps and facts of its reconciliation: "Timelines" in docs/matching.md.
+// steps and facts of its reconciliation: "Timelines" in docs/reference/matching.md.
 #pragma once
 
 #include <array>

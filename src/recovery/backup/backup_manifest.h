@@ -1,4 +1,4 @@
-// The list of the files in a backup: docs/formats/backup.md.
+// The list of the files in a backup: docs/reference/formats/backup.md.
 //
 // The manifest is written last: a directory without it is not a backup.
 // Threads: any; only one writer per directory.

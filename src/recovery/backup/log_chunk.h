@@ -1,7 +1,7 @@
 // A stretch of the committed log, in the form in which it travels to a standby or a backup store.
 //
-// A chunk describes and checks itself (docs/formats/backup.md), so a file may hold several in a
-// row. Consecutive chunks leave no gap: one's `to` is the next one's `from`.
+// A chunk describes and checks itself (docs/reference/formats/backup.md), so a file may hold
+// several in a row. Consecutive chunks leave no gap: one's `to` is the next one's `from`.
 #pragma once
 
 #include <cstddef>

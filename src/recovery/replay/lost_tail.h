@@ -1,5 +1,6 @@
 // Makes a state safe for the custody system and FIX clients, which may know entries that it lacks.
-// docs/promotion.md has the reason for each change, and the operator's steps.
+// docs/recover/standby.md#promote-the-standby has the reason for each change, and the operator's
+// steps.
 #pragma once
 
 #include <cstdint>

@@ -107,7 +107,7 @@ std::string Describe(const SeedSummary& summary) {
     text += fmt::format(
         "Withdrawals are suspended, and unused deposit addresses are retired. HELD and APPROVED "
         "withdrawals may have\nbeen paid, so claimant {} holds them. Reconcile with the custody "
-        "system: see docs/promotion.md.\n",
+        "system: see docs/recover/standby.md.\n",
         kParkingClaimant);
   }
   if (summary.guards_sessions) {

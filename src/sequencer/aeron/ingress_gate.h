@@ -1,5 +1,6 @@
 // Keeps a leader from accepting commands when its standby may have replaced the cluster
-// (docs/promotion.md). Elections and replication go on, so that the log stays readable.
+// (docs/recover/standby.md#promote-the-standby). Elections and replication go on, so that the log
+// stays readable.
 //
 // The gate is open until a deadline, which another thread keeps extending. The sequencer compares
 // it with the clock before each append, so a process that wakes from a pause appends nothing.

@@ -2,7 +2,7 @@
 // a forked child.
 //
 // Acknowledged (committed) means written and, with SyncPolicy::kAlways, synced.
-// docs/formats/journal.md describes the format, and how a torn tail is distinguished from
+// docs/reference/formats/journal.md describes the format, and how a torn tail is distinguished from
 // corruption.
 //
 // Errors of Recover: kCorruption (names file and offset; the files stay unchanged), kIoError,

@@ -1,8 +1,8 @@
 // The log is a sequence of frames. Each frame starts at a position that is a multiple of 8.
 //
 // Shape: LogFrameHeader (40 bytes, little-endian), payload, zeros up to the next multiple of 8. The
-// CRC32C covers everything after itself, including the zeros. docs/formats/journal.md explains
-// durable_start.
+// CRC32C covers everything after itself, including the zeros. docs/reference/formats/journal.md
+// explains durable_start.
 #pragma once
 
 #include <cstddef>

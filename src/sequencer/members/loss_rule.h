@@ -1,4 +1,4 @@
-// When a cluster must assume that it has lost acknowledged entries (docs/timelines.md).
+// When a cluster must assume that it has lost acknowledged entries (docs/recover/timelines.md).
 //
 // A majority had each such entry, so one can be missing only if a majority is in doubt. No leader
 // can then be elected without a member in doubt. Those members stay out of elections until all

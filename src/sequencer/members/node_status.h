@@ -1,5 +1,5 @@
-// The status that a node reports to operators and to the other nodes. docs/operations.md explains
-// each field.
+// The status that a node reports to operators and to the other nodes. docs/operate/operations.md
+// explains each field.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ struct MemberAddresses {
   [[nodiscard]] const std::string& HttpAddress() const { return peer.empty() ? rest : peer; }
 };
 
-// How a node reaches the other members and the standby (docs/wireguard.md).
+// How a node reaches the other members and the standby (docs/operate/network.md#wireguard).
 struct MemberLinks {
   bool are_local = false;       // no traffic leaves this machine
   bool use_wireguard = false;   // the routes to all other machines lead through WireGuard

@@ -1,4 +1,5 @@
-// When a node whose log is in doubt may take part in elections (docs/recovery.md).
+// When a node whose log is in doubt may take part in elections
+// (docs/recover/healing.md#a-node-in-doubt).
 //
 // Such a node may have lost entries that it acknowledged, and votes that it cast. To find out what
 // it may have lost, it must first hear from either:

@@ -44,7 +44,7 @@ std::string WhyNotSkip(const SkipVote& own, std::span<const NodeStatus> nodes,
     if (answer != kVoteUnexecuted && std::ranges::count(waived, member) == 0) {
       return refuse(member, responds ? "cannot tell whether it has executed the entry"
                                      : "does not respond") +
-             "; see `skip_without` in docs/operations.md";
+             "; see `skip_without` in docs/operate/operations.md";
     }
   }
   return {};

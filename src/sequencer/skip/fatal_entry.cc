@@ -67,8 +67,9 @@ void OnCrash(int number) {
       fsync(file);
       close(file);
     }
-    LogCrash("sequencer", {"the entry at position ", std::string_view(line.data(), end),
-                           " has stopped this process: see `skip_entry` in docs/operations.md"});
+    LogCrash("sequencer",
+             {"the entry at position ", std::string_view(line.data(), end),
+              " has stopped this process: see `skip_entry` in docs/operate/operations.md"});
   }
   raise(number);  // the default action is back in place
 }
@@ -184,7 +185,7 @@ Result<bool> FatalEntry::Skips(std::int64_t position, std::int64_t timestamp_ns,
   if (position == crashed_at_ && has_crashed_twice_) {
     Report(position,
            "has stopped this process twice, and is tried again; if it stops every node, see "
-           "`skip_entry` in docs/operations.md",
+           "`skip_entry` in docs/operate/operations.md",
            entry);
   }
   return false;

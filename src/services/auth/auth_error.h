@@ -1,5 +1,5 @@
 // The errors of the Auth service: codes from -9101 downwards, each with an HTTP status and a text.
-// The table in the .cc is the only definition; docs/auth.md shows it.
+// The table in the .cc is the only definition; docs/operate/auth.md shows it.
 #pragma once
 
 #include <cstdint>

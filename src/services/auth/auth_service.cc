@@ -158,7 +158,7 @@ Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const C
     if (place.log.IsUsed()) {
       return Error(StatusCode::kInvalidArgument,
                    "every host needs the new key first: copy the same " + NextKeyPath(directory) +
-                       " to each, and restart their services (docs/auth.md)");
+                       " to each, and restart their services (docs/operate/auth.md)");
     }
     LOCKSTEP_ASSIGN_OR_RETURN(auto next, MasterKey::LoadOrCreate(NextKeyPath(directory)));
     LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(NextKeyPath(directory)));

@@ -78,7 +78,7 @@ class Repair {
                   {{"lastAccount", std::to_string(report_.last_account)}});
         LogError("auth",
                  "THE STORE HAS GONE BACK: a gateway knows more. Its accounts, keys and "
-                 "revocations are taken over, and all sessions end (docs/auth.md)");
+                 "revocations are taken over, and all sessions end (docs/operate/auth.md)");
       }
       unchecked = has_gone_back_ ? transaction.Read(kUncheckedKeys) : std::nullopt;
     }));

@@ -97,7 +97,7 @@ TEST_F(VaultTest, FilesAreOwnerOnlyAndRevealNoSecret) {
   }
   for (const auto& entry : std::filesystem::directory_iterator(directory_.path())) {
     if (entry.path().filename() == "contents") {
-      continue;  // lists only the names of the other files (docs/formats/contents.md)
+      continue;  // lists only the names of the other files (docs/reference/formats/contents.md)
     }
     EXPECT_EQ(entry.status().permissions(),
               std::filesystem::perms::owner_read | std::filesystem::perms::owner_write)

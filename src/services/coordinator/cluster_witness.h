@@ -1,4 +1,4 @@
-// Watches the clusters for lost log entries (docs/timelines.md).
+// Watches the clusters for lost log entries (docs/recover/timelines.md).
 //
 // It polls each leader's timeline; OperatorCalls adds the last point to that request. A cluster
 // that lacks a transfer or migration that a peer knows begins a timeline. A cluster on a new timeline is

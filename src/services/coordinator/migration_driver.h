@@ -1,4 +1,4 @@
-// Migrates symbols between clusters (docs/clusters.md).
+// Migrates symbols between clusters (docs/operate/clusters.md).
 //
 // The map lists each migration in progress, and the two clusters' logs record how far it has got.
 // The driver repeatedly queries both and performs the next step. So another Coordinator, or this

@@ -1,4 +1,5 @@
-// Fetches the funds that a leader's waiting orders lack (docs/clusters.md, "Orders and wallets").
+// Fetches the funds that a leader's waiting orders lack (docs/operate/clusters.md, "Orders and
+// wallets").
 //
 // A round takes the leader's shortfalls, asks the other clusters in turn to transfer them, and tells
 // the leader when the transfers have arrived. TransferDriver polls the clusters and completes the

@@ -1,4 +1,4 @@
-// Completes all open transfers of funds between clusters (docs/clusters.md, "Transfers").
+// Completes all open transfers of funds between clusters (docs/operate/clusters.md, "Transfers").
 //
 // The driver is stateless. It polls each cluster's leader for open transfers, delivers them to the
 // targets' leaders, and reports each result back to the source. So another Coordinator, or this one

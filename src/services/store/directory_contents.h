@@ -1,7 +1,7 @@
 // An inventory of the files in a service's directory, so that the service detects a lost file
 // instead of starting with an empty one.
 //
-// Shape: DIR/contents, docs/formats/contents.md. Several processes may add to it.
+// Shape: DIR/contents, docs/reference/formats/contents.md. Several processes may add to it.
 // Threads: any.
 #pragma once
 

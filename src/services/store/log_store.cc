@@ -135,7 +135,7 @@ Result<RecordResponse> LogStore::CallNode(Node& node, RecordRequest& request) {
     }
     if (response->kind == RecordResponse::Kind::kOldRules) {
       return Error(StatusCode::kUnavailable,
-                   "rules 9 are not active (docs/operations.md#new-versions)");
+                   "rules 9 are not active (docs/operate/operations.md#new-versions)");
     }
     if (response->kind != RecordResponse::Kind::kRepeat) {
       break;

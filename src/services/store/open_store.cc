@@ -53,7 +53,7 @@ Status CheckFile(const StoreLocation& location) {
     return {StatusCode::kNotFound,
             location.directory +
                 " does not hold this service's records: name their store with "
-                "--home and --home-secret, --etcd, or [auth] store (docs/auth.md)"};
+                "--home and --home-secret, --etcd, or [auth] store (docs/operate/auth.md)"};
   }
   // Check the inventory before the store, because another process may be creating both.
   const bool is_listed = IsListedInContents(location.directory, location.file);

@@ -1,4 +1,4 @@
-// The requests of a LogStore and the responses of a node: docs/formats/records.md.
+// The requests of a LogStore and the responses of a node: docs/reference/formats/records.md.
 //
 // Both are sealed with a key that derives from the members' secret. A response opens only with its
 // request's challenge. A request needs a recent ticket of the node, so nobody can replay it later.

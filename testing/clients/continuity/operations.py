@@ -105,7 +105,7 @@ class Operator:
                 | {("transfer", name, row["cluster"], row["number"]) for name in CLUSTERS for row in self.at(name, "GET", "transfers")["transfers"]})
 
     def reconcile(self) -> None:
-        """Follows docs/timelines.md."""
+        """Follows docs/recover/timelines.md."""
         connector, record = self.installation.services["connector"], self.installation.directory / "payments.csv"
         connector.kill()
         self._name_owners_of_lost_addresses()

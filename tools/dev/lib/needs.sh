@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Each job's dependencies and how to install them. A need is PACKAGE:PROOF: the Debian package, and a program or header
-# whose presence shows that it is installed, from any source. docs/building.md has the same lists.
+# whose presence shows that it is installed, from any source. docs/internals/building.md has the same lists.
 source tools/dev/lib/apt.sh
 source tools/dev/lib/conda.sh
 
@@ -67,7 +67,7 @@ provide() {  # conda-environment-file-or-"" need…
 To continue, do one of the following:
   - on Debian 12 or later, or a derivative: run this command again as root, or as a user who may use sudo;
   - on any Linux, without root: put micromamba, mamba or conda on the PATH, and run this command again;
-  - install them with your system's own tools: docs/building.md lists them."
+  - install them with your system's own tools: docs/internals/building.md lists them."
   conda_provide environment.yml
   conda_provide "$environment"
 }

@@ -1,4 +1,4 @@
-// Demo funds for a user who registers on a --dev exchange (docs/auth.md). The exchange credits them once, so the page
+// Demo funds for a user who registers on a --dev exchange (docs/operate/auth.md). The exchange credits them once, so the page
 // repeats its request until a response arrives, if need be at the user's next login.
 import { account } from "./account.ts";
 import type { Rejection } from "./session.ts";

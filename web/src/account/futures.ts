@@ -1,5 +1,5 @@
 // The user's futures positions, open orders and wallet. PnL and margin change with the mark price, so the page polls
-// them once a second while it shows a contract. docs/web-futures.md adds up the request weight.
+// them once a second while it shows a contract. docs/trade/web.md#futures-on-the-trading-page adds up the request weight.
 import { markChanged, watch } from "../common/changes.ts";
 import { type Decimal, multiply, ONE } from "../common/decimal.ts";
 import { type LoadState, retryDelayMs } from "../common/resource.ts";

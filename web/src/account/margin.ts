@@ -1,4 +1,4 @@
-// The margin arithmetic of a futures position, by the rules of docs/futures.md.
+// The margin arithmetic of a futures position, by the rules of docs/trade/futures.md.
 import { AMOUNT_UNIT, type Decimal, divide, min, multiply, ONE, roundDown } from "../common/decimal.ts";
 
 export interface Position {

@@ -1,4 +1,4 @@
-// A user's session with the Auth service (docs/auth.md). The access token lets the page trade without an API key. It
+// A user's session with the Auth service (docs/operate/auth.md). The access token lets the page trade without an API key. It
 // expires after 15 minutes; the refresh token, which this tab stores, obtains the next one.
 import { retryDelayMs } from "../common/resource.ts";
 

@@ -1,4 +1,4 @@
-// An exact copy of a symbol's order book, maintained as docs/api.md describes: a snapshot, then every later update.
+// An exact copy of a symbol's order book, maintained as docs/trade/api.md describes: a snapshot, then every later update.
 import { type Decimal, ONE, parse } from "../common/decimal.ts";
 
 export interface Level {

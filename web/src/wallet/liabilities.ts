@@ -1,4 +1,4 @@
-// Verifies an account's paths in the Merkle sum trees that docs/liabilities.md specifies. All input is untrusted.
+// Verifies an account's paths in the Merkle sum trees that docs/operate/liabilities.md specifies. All input is untrusted.
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 

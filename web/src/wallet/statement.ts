@@ -1,4 +1,4 @@
-// Collects all pages of the account's statement (docs/ledger.md) into one CSV file.
+// Collects all pages of the account's statement (docs/operate/ledger.md) into one CSV file.
 import { retryDelayMs } from "../common/resource.ts";
 import type { Parameters } from "../common/sign.ts";
 import { Refused, read, readResponse, sleep } from "./requests.ts";

@@ -34,14 +34,14 @@ constexpr std::string_view kStandaloneGuide = R"(
 Lockstep is running: bots trade the spot markets and the perpetual, at simulated prices.
    trade in your browser  http://{http}
    operator console       http://{http}/ops
-   REST                   http://{http}/api/v3   Binance-compatible: docs/api.md
+   REST                   http://{http}/api/v3   Binance-compatible: docs/trade/api.md
    market streams         ws://{http}/stream/ws   ws://{http}/stream?streams=btcusdt@trade/btcusdt@depth
    WebSocket API          ws://{http}/ws-api/v3   with the user data streams
-   perpetual futures      http://{http}/fapi/v1   ws://{http}/fstream/ws/btcusdt@markPrice   docs/futures.md
+   perpetual futures      http://{http}/fapi/v1   ws://{http}/fstream/ws/btcusdt@markPrice   docs/trade/futures.md
    orders, binary (SBE)   {sbe}
-   FIX 4.4                {fix_orders} (orders, drop copy)   {fix_market} (market data)   docs/fix.md
-   users and their keys   http://{http}/auth/v1   docs/auth.md
-   deposits, withdrawals  http://{http}/sapi/v1/capital   play money on the network PLAY: docs/custody.md
+   FIX 4.4                {fix_orders} (orders, drop copy)   {fix_market} (market data)   docs/trade/fix.md
+   users and their keys   http://{http}/auth/v1   docs/operate/auth.md
+   deposits, withdrawals  http://{http}/sapi/v1/capital   play money on the network PLAY: docs/operate/custody.md
    health and metrics     http://{http}/healthz   http://{http}/metrics
    keys                   {data}/dev-keys.json   (maker, taker, admin)
    log, snapshots         {data}   output: {data}/*.log

@@ -245,7 +245,7 @@ std::string PrometheusText(const Layout& plan) {
     machines.push_back(host.Url("", kNodeExporterPort));
   }
   return R"(# Copy this file to /etc/prometheus, with ca.pem and /usr/share/doc/lockstep/deploy/alerts.yml.
-# The nodes and the Auth service serve metrics only to their internal addresses (docs/network.md).
+# The nodes and the Auth service serve metrics only to their internal addresses (docs/operate/network.md).
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

@@ -1,6 +1,6 @@
 // The operator's directory: an exchange's secrets, and each host's bundle as it was last installed.
 //
-// Shape: docs/production.md, "The files".
+// Shape: docs/operate/production.md, "The files".
 // Errors: kInvalidArgument for a missing or damaged file; kIoError.
 #pragma once
 

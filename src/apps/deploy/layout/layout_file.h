@@ -1,4 +1,4 @@
-// Reads a layout file: docs/layout.md.
+// Reads a layout file: docs/operate/layout.md.
 #pragma once
 
 #include <toml++/toml.h>

@@ -35,7 +35,8 @@ class FillTrial {
 
   // Books the fill on the copy. Returns false and changes nothing if the fill would leave too
   // little equity in the position's margin group, or would draw on the wallet and leave too little
-  // in the cross margin group. "Matches" in docs/futures-rules.md says how much is needed.
+  // in the cross margin group. "Matches" in docs/reference/futures-rules.md says how much is
+  // needed.
   [[nodiscard]] bool CanAfford(const FuturesContract& contract, const Fill& fill);
   // Like CanAfford, but faster: a result of false leaves the trial unusable.
   [[nodiscard]] bool BookAndCheck(const FuturesContract& contract, const Fill& fill);

@@ -14,7 +14,7 @@
 namespace lockstep::fix {
 namespace {
 
-// docs/fix-tags.md has the names of these tags, and a test compares the two.
+// docs/reference/fix-tags.md has the names of these tags, and a test compares the two.
 // clang-format off
 constexpr StandardTags kInformingTags{
     347, 627, 628, 629, 630,                               // the header's encoding and hops

@@ -1,6 +1,6 @@
 // The session layer's notes: all that is needed to write one of its messages, now or in a resend.
 //
-// Shape: a stored format, in the log and in history (docs/formats/fix-notes.md).
+// Shape: a stored format, in the log and in history (docs/reference/formats/fix-notes.md).
 // Threads: any.
 #pragma once
 

@@ -1,4 +1,4 @@
-// The FIX gateway's ports and threads. docs/fix.md describes what a client sees.
+// The FIX gateway's ports and threads. docs/trade/fix.md describes what a client sees.
 //
 // Shape: each loop is a thread that serves its clients' sockets and reads the event ring. The first
 // loop accepts the connections of both ports and distributes them round-robin. The market port

@@ -1,4 +1,5 @@
-// What a backup store holds, read from the names of its objects: docs/formats/backup-store.md.
+// What a backup store holds, read from the names of its objects:
+// docs/reference/formats/backup-store.md.
 #pragma once
 
 #include <cstdint>

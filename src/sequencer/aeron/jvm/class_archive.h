@@ -2,8 +2,8 @@
 // time of startup by an eighth, and by a quarter from Java 24 on.
 //
 // The archive is valid only for one Java installation and for unchanged jars at the same paths; see
-// docs/operations.md. Java 25 does not notice a changed jar, and would run the archive's old classes.
-// A file beside the archive therefore has the checksums of the jars.
+// docs/operate/operations.md. Java 25 does not notice a changed jar, and would run the archive's
+// old classes. A file beside the archive therefore has the checksums of the jars.
 #pragma once
 
 #include <string>

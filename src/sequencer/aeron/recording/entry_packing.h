@@ -1,8 +1,8 @@
 // The format of entries in a cluster's log: packed to a third of their size, with a checksum.
 //
-// Shape: see docs/formats/cluster-log.md. A packed entry starts with the uint16 0xFFFF, which no
-// SBE message of this schema does. In format 0, an entry that packing would not shrink is logged
-// unchanged.
+// Shape: see docs/reference/formats/cluster-log.md. A packed entry starts with the uint16 0xFFFF,
+// which no SBE message of this schema does. In format 0, an entry that packing would not shrink is
+// logged unchanged.
 // Threads: one per object.
 #pragma once
 

@@ -1,5 +1,5 @@
 // DATA/cluster/log-marker: what a node knew about its log when it last ran. The next start compares
-// it with the log (log_guard.h). docs/formats/cluster-log.md has the format.
+// it with the log (log_guard.h). docs/reference/formats/cluster-log.md has the format.
 //
 // Threads: one per directory.
 #pragma once

@@ -1,6 +1,6 @@
 // Checksums for the two recordings that Aeron adds to each snapshot. Aeron does not check them, and
-// one wrong bit can make every restart fail or hang. docs/formats/cluster-log.md describes the
-// file.
+// one wrong bit can make every restart fail or hang. docs/reference/formats/cluster-log.md
+// describes the file.
 //
 // Threads: one at a time. Aeron may be running.
 #pragma once

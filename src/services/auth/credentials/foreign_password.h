@@ -1,4 +1,4 @@
-// The password hashes of other systems, which an import brings: docs/import.md, "Logins".
+// The password hashes of other systems, which an import brings: docs/operate/import.md, "Logins".
 //
 // Cost: up to a few seconds and 256 MiB for a check.
 // Threads: any.

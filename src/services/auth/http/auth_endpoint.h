@@ -1,4 +1,4 @@
-// The table of the service's endpoints, which docs/openapi-auth.yaml describes too.
+// The table of the service's endpoints, which docs/reference/openapi-auth.yaml describes too.
 //
 // An endpoint reads its request and responds with JSON. A request body is one JSON object; requests
 // without a body have their parameters in the query string. Operators sign form parameters instead.

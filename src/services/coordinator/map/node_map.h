@@ -1,4 +1,4 @@
-// What a node tells a Coordinator about its cached map and its site. See docs/clusters.md.
+// What a node tells a Coordinator about its cached map and its site. See docs/operate/clusters.md.
 // Threads: the handler runs on one loop.
 #pragma once
 

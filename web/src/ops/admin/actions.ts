@@ -1,4 +1,4 @@
-// Admin actions as data: the requests of docs/admin.md and docs/operations.md, and what the operator confirms.
+// Admin actions as data: the requests of docs/operate/admin.md and docs/operate/operations.md, and what the operator confirms.
 import type { Parameters } from "../../common/sign.ts";
 import { COORDINATOR_API } from "./operator.ts";
 import type { Reply } from "./signed_request.ts";

@@ -1,4 +1,4 @@
-// Sends a signed request to one server, as docs/api.md describes: the signature covers the query string.
+// Sends a signed request to one server, as docs/trade/api.md describes: the signature covers the query string.
 // Outside the trading API, that string also names the method and the path.
 import type { Parameters } from "../../common/sign.ts";
 import { tAdmin } from "./texts.ts";

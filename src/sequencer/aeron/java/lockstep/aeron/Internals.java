@@ -74,7 +74,7 @@ final class Internals {
     return new IllegalStateException(
         String.format(
             "the patch of %s.%s failed on Java %d (%s). Elections are unsafe without it: use this"
-                + " release's aeron-all.jar and a tested Java (docs/operations.md)",
+                + " release's aeron-all.jar and a tested Java (docs/operate/operations.md)",
             field.getDeclaringClass().getName(), field.getName(), Runtime.version().feature(), why));
   }
 
