@@ -50,77 +50,68 @@ nav:
   - Learn:
       - Introduction: README.md
       - docs/README.md
-      - docs/learn/concepts.md
       - docs/learn/first-steps.md
+      - docs/learn/concepts.md
+      - docs/learn/guarantees.md
       - docs/learn/demo.md
       - docs/learn/glossary.md
   - Trade:
-      - Web UI: docs/trade/web.md
-      - Futures in the web UI: docs/trade/web.md#futures-on-the-trading-page
-      - The wallet page: docs/trade/web.md#the-wallet-page
       - API: docs/trade/api.md
       - docs/trade/binance-differences.md
+      - docs/trade/rate-limits.md
       - docs/trade/futures.md
-      - docs/trade/ports.md
+      - docs/trade/web.md
       - docs/trade/fix.md
-      - docs/reference/fix-tags.md
-      - docs/trade/fix.md#order-states
       - docs/trade/fix-market-data.md
       - docs/trade/fix-binance.md
       - Binary protocol: docs/trade/protocol.md
       - C++ client: examples/README.md
       - docs/trade/udp-feed.md
-      - docs/operate/auth.md
+      - docs/trade/ports.md
+      - docs/trade/events.md
+      - docs/trade/library.md
   - Operate:
-      - docs/recover/failures.md
       - Set up:
           - docs/operate/exchange.md
           - docs/operate/production.md
           - docs/operate/layout.md
           - docs/operate/clusters.md
-          - Deployment: deploy/README.md
           - docs/operate/capacity.md
+          - Deployment: deploy/README.md
       - Connect:
           - Network: docs/operate/network.md
-          - docs/operate/network.md#wireguard
           - docs/operate/fix-operations.md
           - docs/operate/feeder.md
           - docs/operate/security.md
       - Run:
           - docs/operate/operations.md
           - Administration: docs/operate/admin.md
-          - docs/operate/listings.md#scales-and-ceilings
-          - Delisting and renaming: docs/operate/listings.md
-          - The operations page: docs/operate/admin.md#the-operations-page
-          - docs/operate/operations.md#log-messages
-          - docs/trade/rate-limits.md
-          - docs/operate/capacity.md#overload
+          - Listings: docs/operate/listings.md
+          - docs/operate/auth.md
+          - docs/operate/import.md
       - Account for money:
           - docs/operate/custody.md
-          - docs/operate/import.md
           - docs/operate/ledger.md
-          - docs/trade/events.md
-          - docs/recover/inspect.md
           - docs/operate/liabilities.md
-      - Back up and recover:
-          - docs/recover/backup.md
-          - docs/recover/backup.md#continuous-backup
-          - docs/recover/healing.md
-          - docs/recover/healing.md#a-node-in-doubt
-          - docs/recover/standby.md
-          - docs/recover/standby.md#payments-wait
-          - docs/recover/standby.md#promote-the-standby
-          - docs/recover/second-site.md
-          - docs/recover/timelines.md
+  - Recover:
+      - docs/recover/failures.md
+      - docs/recover/healing.md
+      - docs/recover/backup.md
+      - docs/recover/standby.md
+      - docs/recover/second-site.md
+      - docs/recover/timelines.md
+      - docs/recover/inspect.md
   - Reference:
       - docs/reference/settings.md
       - docs/reference/metrics.md
       - docs/reference/permissions.md
       - Matching rules: docs/reference/matching.md
       - Futures rules: docs/reference/futures-rules.md
-      - docs/internals/solvency.md
       - docs/reference/protocol-messages.md
+      - docs/reference/fix-tags.md
       - docs/reference/benchmarks.md
+      - docs/reference/third-party.md
+      - docs/reference/older-releases.md
       - CHANGELOG.md
       - Specifications:
           - Spot REST (YAML): docs/reference/openapi.yaml
@@ -145,13 +136,12 @@ nav:
           - docs/reference/formats/keys.md
           - docs/reference/formats/snapshot.md
           - docs/reference/formats/tapes.md
-  - Develop:
+  - Internals:
       - ARCHITECTURE.md
       - CONTRIBUTING.md
       - docs/internals/building.md
       - docs/internals/simulation.md
-      - docs/trade/library.md
-      - docs/reference/third-party.md
+      - docs/internals/solvency.md
       - Design decisions:
           - Overview: docs/internals/adr/README.md
           - docs/internals/adr/0001-one-schema-for-log-and-wire.md

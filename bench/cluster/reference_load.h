@@ -1,4 +1,5 @@
-// The reference workload of docs/reference/benchmarks.md: many accounts cancel and replace resting orders.
+// The reference workload of docs/reference/benchmarks.md: many accounts cancel and replace resting
+// orders.
 //
 // Use: CreateKeys before the exchange starts, then OpenMarket, Connect and FillBooks.
 // Errors: kIoError if a session ends or is redirected. Call Connect again to go on.

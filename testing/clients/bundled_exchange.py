@@ -30,9 +30,9 @@ TIMEOUTS = {} if "LOCKSTEP_SHIPPED_TIMEOUTS" in os.environ else {"heartbeat_time
 PORTS = {"node": 0, "peer": 10, "auth": 11, "coordinator": 12, "backup": 13}
 
 
-def manual(heading):
-    """Returns the blocks of commands in a section of docs/operate/production.md."""
-    section = (ROOT / "docs/operate/production.md").read_text().split(f"# {heading}\n")[1].split("\n#")[0]
+def manual(heading, page="docs/operate/production.md"):
+    """Returns the blocks of commands in a section of a page."""
+    section = (ROOT / page).read_text().split(f"# {heading}\n")[1].split("\n#")[0]
     return [block.splitlines() for block in re.findall(r"```sh\n(.*?)```", section, re.DOTALL)]
 
 

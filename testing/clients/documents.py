@@ -16,7 +16,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
 def load(name):
-    return yaml.load((ROOT / "docs" / name).read_text(), getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    return yaml.load((ROOT / "docs/reference" / name).read_text(), getattr(yaml, "CSafeLoader", yaml.SafeLoader))
 
 
 OPENAPI = load("openapi.yaml")

@@ -168,7 +168,7 @@ def upgrade(site):
         yield
     for host in {first, hosts[-1]}:
         retried(lambda host=host: host.follow([f"lockstep cluster --node {host.address()} --keys cluster/keys.json upgrade --activate"]), AssertionError)
-    for unit, block in zip(("auth", "coordinator"), manual("Move an older cluster's records into the log"), strict=False):
+    for unit, block in zip(("auth", "coordinator"), manual("Move the records into the log", "docs/reference/older-releases.md"), strict=False):
         for line in block:
             print(first.follow([line]), end="")
             yield

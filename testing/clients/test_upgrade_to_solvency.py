@@ -1,5 +1,5 @@
 """A cluster on the release with rules 7 has open positions and an insurance fund in deficit. The test upgrades it to this version under
-load, and activates rules 8 as docs/internals/solvency.md describes."""
+load, and activates rules 8 as docs/reference/older-releases.md describes."""
 
 import contextlib
 import re

@@ -1,4 +1,5 @@
-// Checks invariants 1, 4 and 5 of docs/internals/simulation.md at each successful response of a cluster.
+// Checks invariants 1, 4 and 5 of docs/internals/simulation.md at each successful response of a
+// cluster.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Random commands, weighted to exercise every rule of docs/reference/futures-rules.md often: few accounts
-// with high leverage, thin books, price gaps, feed outages and a fast clock.
+// Random commands, weighted to exercise every rule of docs/reference/futures-rules.md often: few
+// accounts with high leverage, thin books, price gaps, feed outages and a fast clock.
 //
 // Reads a model's state to find existing orders and positions.
 // Determinism: the same seed and the same responses give the same steps.

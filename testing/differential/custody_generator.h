@@ -1,5 +1,5 @@
-// Mixes custody commands and queries (docs/reference/matching.md §20) into another generator's run: few
-// addresses and ids, small limits, late repeats, and days that pass quickly.
+// Mixes custody commands and queries (docs/reference/matching.md §20) into another generator's run:
+// few addresses and ids, small limits, late repeats, and days that pass quickly.
 //
 // Determinism: the same seed and the same responses give the same steps.
 #pragma once

@@ -1,5 +1,5 @@
-// Random commands, weighted to exercise every rule of docs/reference/matching.md often: few prices, few
-// accounts, small balances, repeated names and numbers, and occasional garbage.
+// Random commands, weighted to exercise every rule of docs/reference/matching.md often: few prices,
+// few accounts, small balances, repeated names and numbers, and occasional garbage.
 //
 // Reads a model's state to find existing orders.
 // Determinism: the same seed and the same responses give the same steps.

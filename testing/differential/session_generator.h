@@ -1,6 +1,6 @@
-// Mixes the steps of durable sessions (docs/reference/matching.md §21) into another generator's run, and sends
-// many of that run's orders and queries through sessions. It also gives replacements new client order
-// ids, changes the writer of the log, and lets weeks pass.
+// Mixes the steps of durable sessions (docs/reference/matching.md §21) into another generator's
+// run, and sends many of that run's orders and queries through sessions. It also gives replacements
+// new client order ids, changes the writer of the log, and lets weeks pass.
 //
 // Determinism: the same seed and the same responses give the same steps.
 #pragma once

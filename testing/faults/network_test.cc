@@ -142,7 +142,8 @@ TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
   StopAndCompare();
 }
 
-// A measurement for docs/reference/benchmarks.md. An idle cluster has the fewest heartbeats to spare.
+// A measurement for docs/reference/benchmarks.md. An idle cluster has the fewest heartbeats to
+// spare.
 TEST_F(FaultyNetworkTest, DISABLED_IdleElectionsByPacketLoss) {
   const auto term = [&] { return StatusOf(AwaitLeader()).value_or(NodeStatus()).term; };
   for (const int percent : {5, 10, 20, 30}) {

@@ -1,5 +1,5 @@
-// A cluster moves into WireGuard as docs/operate/network.md#wireguard says. Afterwards nothing passes between its
-// members outside the tunnel.
+// A cluster moves into WireGuard as docs/operate/network.md#wireguard says. Afterwards nothing
+// passes between its members outside the tunnel.
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>

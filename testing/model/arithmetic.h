@@ -1,5 +1,5 @@
-// The arithmetic of docs/reference/matching.md §2 in 128 bits. A product that would overflow saturates at
-// kHuge, which is above every limit.
+// The arithmetic of docs/reference/matching.md §2 in 128 bits. A product that would overflow
+// saturates at kHuge, which is above every limit.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// The state of docs/reference/matching.md §20 in simple containers. The model keeps every payment whole.
+// The state of docs/reference/matching.md §20 in simple containers. The model keeps every payment
+// whole.
 #pragma once
 
 #include <array>

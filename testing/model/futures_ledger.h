@@ -1,5 +1,6 @@
-// The accounting of docs/reference/futures-rules.md: arithmetic (§1), booking (§4) and the scheduling of
-// margin checks (§7). Nothing is cached: each sum iterates over all orders or positions.
+// The accounting of docs/reference/futures-rules.md: arithmetic (§1), booking (§4) and the
+// scheduling of margin checks (§7). Nothing is cached: each sum iterates over all orders or
+// positions.
 //
 // Lifetime: the ledger is a view; the state must outlive it.
 #pragma once

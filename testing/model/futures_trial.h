@@ -1,5 +1,5 @@
-// docs/reference/futures-rules.md §4: books matches on a copy of the state, to find the matches that an
-// account cannot afford.
+// docs/reference/futures-rules.md §4: books matches on a copy of the state, to find the matches
+// that an account cannot afford.
 //
 // Lifetime: the state and the symbols must outlive the trial.
 #pragma once

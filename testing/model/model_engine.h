@@ -1,5 +1,5 @@
-// A second engine that implements docs/reference/matching.md as simply as possible, independently of
-// src/engine. Tests compare the two event by event. If they differ, the document decides.
+// A second engine that implements docs/reference/matching.md as simply as possible, independently
+// of src/engine. Tests compare the two event by event. If they differ, the document decides.
 //
 // Shape: unbounded maps and lists; every search is linear.
 // Where to look: requests and dispatch: model_engine.cc and sequenced_requests.cc. §4:

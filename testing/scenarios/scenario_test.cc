@@ -1,5 +1,6 @@
 // Plays every *.txt of this folder on the engine and on its model. Also checks that together they
-// contain every pair of order type (or command) and reject reason that docs/reference/matching.md allows.
+// contain every pair of order type (or command) and reject reason that docs/reference/matching.md
+// allows.
 #include "testing/scenarios/scenario.h"
 
 #include <gtest/gtest.h>

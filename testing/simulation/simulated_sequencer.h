@@ -8,7 +8,8 @@
 // Each term starts with an entry that names its leader. Once that entry is committed, the leader
 // accepts commands (base/leadership.h).
 // A member does not vote while it hears from a leader. So a leader's lease is valid until the
-// heartbeat time-out expires. A member whose disk is in doubt follows docs/recover/healing.md#a-node-in-doubt.
+// heartbeat time-out expires. A member whose disk is in doubt follows
+// docs/recover/healing.md#a-node-in-doubt.
 //
 // Threads: one.
 #pragma once

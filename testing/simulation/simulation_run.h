@@ -1,8 +1,8 @@
 // A simulation run: one or two clusters, their clients, and the injected faults. It runs the
 // production engine, gateway and client code on one thread, in virtual time, from one seed.
 //
-// After each step, the run checks the invariants in docs/internals/simulation.md. The first violation ends
-// it.
+// After each step, the run checks the invariants in docs/internals/simulation.md. The first
+// violation ends it.
 // Threads: one.
 #pragma once
 

@@ -1,6 +1,6 @@
 // A simulated Coordinator that migrates a symbol back and forth between two clusters. It sends the
-// migration commands of docs/reference/matching.md §12 in order. Its only state is a copy of the symbol,
-// which it may lose. Its commands arrive late, twice or not at all.
+// migration commands of docs/reference/matching.md §12 in order. Its only state is a copy of the
+// symbol, which it may lose. Its commands arrive late, twice or not at all.
 //
 // Threads: one.
 #pragma once

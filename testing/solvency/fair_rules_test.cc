@@ -1,4 +1,5 @@
-// The examples of "Fairness" in docs/internals/solvency.md, under rules 8 and under rules 9. BTC is at 60,000.
+// The examples of "Fairness" in docs/internals/solvency.md, under rules 8 and under rules 9. BTC is
+// at 60,000.
 #include <gtest/gtest.h>
 
 #include <cstdint>

@@ -1,5 +1,6 @@
-// Checks the promises to honest traders in docs/internals/solvency.md. Like the solvency referee, it knows
-// only the events and the published terms. The honest maker's orders are the book that can trade.
+// Checks the promises to honest traders in docs/internals/solvency.md. Like the solvency referee,
+// it knows only the events and the published terms. The honest maker's orders are the book that can
+// trade.
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
-// The examples of "Gaps in the price" in docs/internals/solvency.md. Each runs under rules 10, with and without the
-// safeguard that it shows. BTC is at 60,000, and the fund is empty.
+// The examples of "Gaps in the price" in docs/internals/solvency.md. Each runs under rules 10, with
+// and without the safeguard that it shows. BTC is at 60,000, and the fund is empty.
 #include <gtest/gtest.h>
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// Checks the invariants of docs/internals/solvency.md, using the engine's events and the facts outside it:
-// the true prices and the operator's settings.
+// Checks the invariants of docs/internals/solvency.md, using the engine's events and the facts
+// outside it: the true prices and the operator's settings.
 //
 // The first two invariants are running sums. The colluders may gain from index moves, and from what
 // honest accounts pay through their own orders, funding and liquidations. The insurance funds may

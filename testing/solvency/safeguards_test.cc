@@ -1,5 +1,6 @@
-// One example for each safeguard of docs/internals/solvency.md, under rules 7 and under rules 8. BTC is at
-// 60,000 and ETH at 2,000. The fees are 0.02 % and 0.05 %, and the first tier's rate is 0.4 %.
+// One example for each safeguard of docs/internals/solvency.md, under rules 7 and under rules 8.
+// BTC is at 60,000 and ETH at 2,000. The fees are 0.02 % and 0.05 %, and the first tier's rate is
+// 0.4 %.
 #include <gtest/gtest.h>
 
 #include <array>

@@ -1,5 +1,6 @@
-// Checks what docs/internals/solvency.md promises about gaps in the price and about restricted customers. It
-// reads only events, with postings, so it can judge any engine: the adversary's or a simulated cluster's.
+// Checks what docs/internals/solvency.md promises about gaps in the price and about restricted
+// customers. It reads only events, with postings, so it can judge any engine: the adversary's or a
+// simulated cluster's.
 //
 // The referee does not know when the engine settles a mark. It bounds each position's gain instead:
 // the gains of recent trades always count, and their losses only if they were far from the mark.

@@ -1,5 +1,5 @@
-// The client's side of the UDP feed, as docs/trade/udp-feed.md describes it. Anything invalid fails the
-// test.
+// The client's side of the UDP feed, as docs/trade/udp-feed.md describes it. Anything invalid fails
+// the test.
 #pragma once
 
 #include <cstddef>

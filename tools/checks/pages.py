@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Checks Markdown files: no long lines outside tables, and every link and every named file exists."""
+"""Checks Markdown files: no long lines outside tables, and every link and every named file exists.
+Also checks that each page and heading exists that a message, a setting or a comment names."""
 
 import os
 import re
@@ -12,6 +13,9 @@ FENCED = re.compile(r"^( *)```.*?^\1```", re.DOTALL | re.MULTILINE)
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 # A file's path from the root of the checkout.
 NAMED = re.compile(r"(?<![\w/.~-])((?:bench|deploy|docs|examples|include|schema|src|testing|tools)/[\w./-]+\.[a-z]+)\b")
+NAMED_PAGE = re.compile(r"(?<![\w.-])docs/[\w./-]+\.(?:md|yaml)(?:#[\w-]+)?")
+# This file names missing pages on purpose.
+PLANTED = "tools/checks/planted_test.py"
 
 
 def blank(match):
@@ -49,6 +53,9 @@ def check(root):
             problems = [broken_link(root, path, target) for target in LINK.findall(line)]
             problems += [f"{name} does not exist" for name in NAMED.findall(line) if not os.path.exists(os.path.join(root, name))]
             findings += [f"{path}:{number}: {problem}" for problem in problems if problem]
+    for path in walk(root):
+        if not path.endswith(".md") and path != PLANTED:
+            findings += [f"{path}: {problem}" for name in NAMED_PAGE.findall(read(root, path)) if (problem := broken_link(root, "README.md", name))]
     return findings, len(pages)
 
 

@@ -158,6 +158,9 @@ class Sources(Gate):
             with self.subTest(planted=planted):
                 self.write("a.md", good + planted + "\n")
                 self.fires(expected, check, self.root)
+        self.write("a.md", good)
+        self.write("src/a.h", "// See docs/b.md#gone.\n")
+        self.fires("src/a.h: docs/b.md has no heading #gone", check, self.root)
 
     def test_alerts(self):
         check = self.check("alerts.py")

@@ -27,7 +27,7 @@ def table(head, rows):
 
 
 def markdown(text):
-    text = re.sub(r"docs/(([\w-]+)\.md)", r"[\2](\1)", re.sub(r'\[\w+\]|"\*"|\*', r"`\g<0>`", text))
+    text = re.sub(r"docs/(\w+/([\w-]+)\.md(?:#[\w-]+)?)", r"[\2](../\1)", re.sub(r'\[\w+\]|"\*"|\*', r"`\g<0>`", text))
     return text.replace("|", r"\|")
 
 

@@ -8,7 +8,6 @@ import time
 import unittest
 from fnmatch import fnmatchcase
 
-from guarantees import GUARANTEES
 from jobs import Job, Lane, join_shared_suites, pytest_arguments, script_files, script_jobs
 from main import ROOT, time_left
 from results import Results, results_of
@@ -115,14 +114,13 @@ class Tiers(unittest.TestCase):
                 self.assertEqual([test for test in tests if test.startswith(exception)], [exception])
 
     def test_ci_runs_a_test_of_each_guarantee(self):
-        section = (ROOT / "README.md").read_text().split("\n## Guarantees\n")[1].split("\n## ")[0]
-        stated = re.findall(r"^- \*\*(.+)", section, re.MULTILINE)
-        self.assertEqual([next((start for start in GUARANTEES if line.startswith(start)), line) for line in stated], list(GUARANTEES))
-        for start, tests in GUARANTEES.items():
-            self.assertTrue(tests, start)
-            for suite, test in map(str.split, tests):
-                self.assertIn(test, tests_of(suite))
-                self.assertIsNot(suite_of(suite).tier_of(test), Tier.SOAK, test)
+        page = (ROOT / "docs/learn/guarantees.md").read_text()
+        suites = [*SUITES, *(file.name for file in ROOT.glob("testing/clients/test_*.py"))]
+        in_ci = {test for suite in suites for test in tests_of(suite) if suite_of(suite).tier_of(test) is not Tier.SOAK}
+        for guarantee in page.split("\n### ")[1:]:
+            tests = re.findall(r"`(.+?)`", guarantee.partition("\nTests: ")[2].partition("\n\n")[0])
+            self.assertTrue(tests, guarantee)
+            self.assertLessEqual(set(tests), in_ci)
 
     def test_the_table_lists_every_folder_of_testing_and_nothing_that_is_gone(self):
         self.assertLessEqual({executable_of(ROOT, source) for source in ROOT.glob("testing/*/*_test.cc")}, set(SUITES))

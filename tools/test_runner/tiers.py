@@ -1,7 +1,7 @@
 """The tier of each test. `./dev test` runs the quick tier, `./dev test TIER` another one, and `./dev test all` all three.
 
 quick  needs nothing but the compiler, GoogleTest and what the demo needs: no browser, third-party client, other server or namespace.
-rest   is what else CI runs. It has a test on real nodes for each guarantee of the README (guarantees.py), and the upgrades from released programs.
+rest   is what else CI runs. It has a test on real nodes for each guarantee (docs/learn/guarantees.md), and the upgrades from released programs.
 soak   has the other tests that start clusters, for which CI has no time."""
 
 from dataclasses import dataclass
