@@ -449,7 +449,7 @@ groups:
         annotations:
           summary: "No Coordinator has responded to {{ $labels.instance }} for {{ $value | humanizeDuration }}: clients are routed by the last known partition map."
           runbook: "Restart a Coordinator. Until then, symbols cannot be placed or migrated."
-          docs: docs/operate/clusters.md#several-coordinators-on-an-etcd
+          docs: docs/operate/clusters.md#the-coordinator
 
   - name: lockstep-futures
     rules:

@@ -201,8 +201,8 @@ class Client {
   OrdersResponse OpenOrders(std::string_view symbol);
   BalancesResponse Balances();
 
-  // Needs the TRANSFER permission; for the futures wallet, TRADE is enough. Only `outcome`,
-  // `reason`, `request_id` and `is_replayed` of the response apply.
+  // Needs the TRANSFER permission, except for the futures wallet if `trade_moves_funds` is set.
+  // Only `outcome`, `reason`, `request_id` and `is_replayed` of the response apply.
   OrderResponse Transfer(const WalletTransfer& transfer);
 
   // ---- perpetual contracts; only `outcome` and `reason` of an OrderResponse apply ----
