@@ -200,6 +200,10 @@ Status LiveExchange::SurveyOnce(const Layout& applied, const Layout& layout,
       if (status && status->member >= 0 && status->role != ClusterRole::kStandby) {
         live.promoted.insert(host.name);
       }
+      // An interrupted change may be restarting it, and its silence says nothing about its role.
+      if (host.IsStandby() && !status && layout.MembersOf(cluster.name).front().name == host.name) {
+        return NotYet("the cluster cannot move to " + host.name + ", whose node does not respond");
+      }
     }
     if (cluster.name == applied.home()) {
       LOCKSTEP_RETURN_IF_ERROR(ReadHome(leader, live));
