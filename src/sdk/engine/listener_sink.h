@@ -138,10 +138,10 @@ class ListenerSink final : public EventSink {
   // The maker's report precedes the taker's.
   void OnFill(const sbe::ExecutionReport& report, const engine::OrderUpdate& update) {
     const bool buys = update.side == engine::Side::kBuy;
-    (buys ? trade_.buyer : trade_.seller) = {.account = update.order.account,
-                                             .order_id = update.order.order_id,
-                                             .quote = report.lastQuote(),
-                                             .fee = report.fee()};
+    (buys ? trade_.buyer : trade_.seller) = engine::Trade::Party{.account = update.order.account,
+                                                                 .order_id = update.order.order_id,
+                                                                 .quote = report.lastQuote(),
+                                                                 .fee = report.fee()};
     (buys ? trade_.buyer_fee_asset : trade_.seller_fee_asset) = report.feeAsset();
     (buys ? trade_.buyer_client_id : trade_.seller_client_id) = update.client_id;
     if (report.liquidityRaw() != sbe::Liquidity::MAKER) {
