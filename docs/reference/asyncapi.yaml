@@ -11,7 +11,8 @@ info:
     streams), or send SUBSCRIBE with its name, which is the address without `/ws/`. Names that start with `/topic/` work only with
     SUBSCRIBE. `/ws` sends raw messages, and `/stream` wraps them with the stream name; `/stream?streams=a/b` subscribes on
     connect. A name that is not listed here stays silent; a SUBSCRIBE with only such names gets error 2. With
-    `timeUnit=MICROSECOND` in the URL, times are in microseconds.
+    `timeUnit=MICROSECOND` in the URL, times are in microseconds. A cluster also offers `/topic/cluster/leader`, which the
+    user guide describes.
 
     A message is sent only after the log entry that caused it is durable. Streams that have a current value (best prices, tickers,
     candles, partial depth) start with that value.
