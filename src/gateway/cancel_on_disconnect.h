@@ -1,8 +1,8 @@
-// Logs the end of each binary session with cancel on disconnect, even if the ingress ring is full at
-// that moment.
+// Submits the cancel on disconnect of each ended binary session, and retries while the ring is
+// full.
 //
 // Half-failure: pending cancels are lost if the process dies or stops leading. Since rules 9, the
-// engine then cancels the orders at the next writer's first entry.
+// engine then cancels the orders at the first entry of the next process or ingress epoch.
 //
 // Threads: the gateway's I/O thread.
 #pragma once

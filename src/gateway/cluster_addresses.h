@@ -33,7 +33,6 @@ class ClusterAddresses {
   // The longest host name that fits in a Redirect of the binary protocol.
   static constexpr std::size_t kMaxHostBytes = 254;
 
-  // Creates an empty member list.
   ClusterAddresses() = default;
   // Fails with kInvalidArgument, naming the member, if its id is negative or a duplicate, its
   // scheme is not http or https, its host is empty, too long or has invalid characters, or a port

@@ -27,7 +27,6 @@ struct LeaderHint {
 
 class ClusterMembership {
  public:
-  // `self`: this node's member id.
   ClusterMembership(Leadership& leadership, ClusterAddresses addresses, std::int32_t self)
       : leadership_(leadership), addresses_(std::move(addresses)), self_(self) {}
   ClusterMembership(const ClusterMembership&) = delete;

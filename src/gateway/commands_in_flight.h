@@ -130,7 +130,6 @@ class CommandsInFlight {
 
   // ---- node state changes ----
 
-  // Leadership has changed.
   void OnLeadership();
   // The event arrives through the ring, after the events of all earlier entries.
   void OnLeadershipTerm(std::int64_t term, std::uint64_t ended_epoch);
@@ -190,7 +189,6 @@ class CommandTable final : private CommandsInFlight::Table {
   CommandTable(const CommandTable&) = delete;
   CommandTable& operator=(const CommandTable&) = delete;
 
-  // Appends an empty record.
   Place Add() {
     if (spare_.empty()) {
       return commands_.emplace(commands_.end());

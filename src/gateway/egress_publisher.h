@@ -83,7 +83,7 @@ class EgressPublisher {
   // From now on, also routes SessionEvents. POSITION_CHANGED and CLOSED go to the whole account.
   void DeliverSessionEvents() { delivers_session_events_ = true; }
 
-  // From now on, settles each response with its customer's share. `shares` may be null.
+  // From now on, refunds or charges each response to its customer's share. `shares` may be null.
   void SetShares(CustomerShares* shares) {
     if (shares != nullptr) {
       meter_.emplace(*shares);

@@ -29,7 +29,6 @@ static_assert(sbe::QueryEnd::replyEncodingOffset() == sbe::EventHeader::encodedL
           message.size(), sbe::ReplyHeader::sbeSchemaVersion()};
 }
 
-// Returns the request id of the command that caused the event.
 [[nodiscard]] inline RequestId RequestIdOfEvent(std::span<const std::byte> message) {
   const sbe::ReplyHeader reply = ReplyHeaderOf(message);
   return {.high = reply.requestIdHigh(), .low = reply.requestIdLow()};

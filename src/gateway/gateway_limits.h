@@ -66,7 +66,7 @@ struct GatewayLimits {
 
   // Refuses Deposit and Withdraw, because only the admin API asks for a second operator.
   bool adjustments_need_admin_api = false;
-  // Likewise refuses every admin command that can move value.
+  // Refuses every admin command that can move value, because it may need a second operator.
   bool separates_duties = false;
   bool allows_max_position_per_cluster = true;  // see CustomerLimits
 };

@@ -20,7 +20,7 @@ namespace lockstep {
 
 class HeldResponses {
  public:
-  // An edge or a Coordinator takes a cluster for dead if it is silent for 1.2 s.
+  // Below the 1.2 s of silence after which an edge or a Coordinator considers a cluster dead.
   static constexpr std::int64_t kTimeoutNs = kNsPerSecond;
   static constexpr std::size_t kMaxHeld = 4'096;
   static constexpr std::string_view kTimeoutText =
@@ -40,8 +40,8 @@ class HeldResponses {
   [[nodiscard]] bool MustWait() const {
     return offsite_ != nullptr && offsite_->is_required() && !offsite_->is_waived();
   }
-  // Call when the response is ready. Calls `done` once, perhaps before it returns. The result is
-  // false after the timeout, or if too many responses wait.
+  // Call when the response is ready. Calls `done` once, perhaps before Hold returns. `is_covered`
+  // is false after the timeout, or if too many responses wait.
   void Hold(Done done);
   [[nodiscard]] bool empty() const { return held_.empty(); }
 

@@ -1,9 +1,9 @@
 // Ingress: writes a validated client message to the command ring or the query ring.
 //
 // The client controls only the request id in the message header. The gateway overwrites all other
-// fields in place: node, session, account, owner, flags and receive time. If a ring is full, the call returns
-// false without blocking. The rings' readers are woken at the end of the loop iteration, so
-// everything received in one iteration becomes one log entry with one sync.
+// fields in place: node, session, account, owner, flags and receive time. If a ring is full, the
+// call returns false without blocking. The rings' readers are woken at the end of the loop
+// iteration, so everything received in one iteration becomes one log entry with one sync.
 //
 // Threads: one gateway's I/O thread; the rings accept several writers.
 #pragma once
@@ -39,7 +39,7 @@ class IngressAdapter {
   using AfterIteration = std::function<void(std::function<void()>)>;
 
   // Without `after_iteration`, each message wakes the readers. `keys` knows the registered
-  // accounts, and must outlive this object; null: there are none.
+  // accounts, and must outlive this object. If it is null, no account is registered.
   IngressAdapter(IngressRing& commands, IngressRing& queries, NodeId node,
                  AfterIteration after_iteration = nullptr, const KeyStore* keys = nullptr)
       : commands_(commands),
@@ -55,7 +55,8 @@ class IngressAdapter {
     fast_path_ = std::move(fast_path);
   }
 
-  // Keeps the reserves of the command ring and the disk, and charges queries. `shares` may be null.
+  // From now on, refuses commands that would use room reserved for more urgent ones, in the ring or
+  // on the disk, and charges queries to their customer. `shares` may be null.
   void SetShares(CustomerShares* shares) { shares_ = shares; }
 
   // `message` must have passed the kCommandShapes check. Returns false if the ring is full, or
@@ -74,10 +75,10 @@ class IngressAdapter {
   [[nodiscard]] bool SubmitQuery(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns);
 
-  // Submits a Tick, whose flags tell the engine of a session with cancel on disconnect. False: the
-  // ring is full.
+  // Submits a Tick whose header flags tell the engine that the session has cancel on disconnect.
+  // Returns false if the ring is full.
   [[nodiscard]] bool SubmitGuard(const Origin& origin, std::int64_t received_ns);
-  // Submits the CancelAll that ends such a session. False: the ring is full.
+  // Submits the CancelAll of a session's cancel on disconnect. Returns false if the ring is full.
   [[nodiscard]] bool SubmitDisconnectCancel(const Origin& origin, std::int64_t received_ns);
 
   // Submits a query whose QueryEnd has the account's last private sequence. False: ring full.
@@ -86,7 +87,7 @@ class IngressAdapter {
  private:
   // After this many messages the readers are woken immediately, not at the end of the iteration.
   static constexpr int kMaxUnsignalled = 32;
-  // With more messages it pays to read and send while another thread syncs.
+  // With more commands it is faster to let the sequencer sync while this loop serves its sockets.
   static constexpr int kMaxOnFastPath = 16;
 
   void StampHeader(std::span<std::byte> message, const Origin& origin, std::int64_t received_ns);

@@ -21,7 +21,7 @@ class OffsitePosition {
   }
   [[nodiscard]] bool is_required() const { return applied_ != nullptr; }
 
-  // Asks for all that the engine has applied, and returns that position. Requires is_required().
+  // Asks to confirm the engine's applied position, and returns it. Requires is_required().
   std::int64_t Demand() {
     const std::int64_t position = applied_();
     if (!Covers(position)) {

@@ -1,8 +1,8 @@
 // Decides how much of this node's log the copies at the second site confirm.
 //
 // A position alone proves nothing, because a cluster that was rolled back reuses positions. So a
-// copy names its last entry, which this node's log must have too. A copy that is ahead or has forked
-// may know of payments that the cluster has forgotten, so the other copy confirms nothing either.
+// copy reports its last entry, which this node's log must have too. A copy that is ahead or has
+// forked may know of payments that the cluster has lost. Then neither copy counts.
 // Threads: not thread-safe.
 #pragma once
 
@@ -35,7 +35,7 @@ class OffsiteRule {
   // The newest confirmed entry, or none. Calls `has_entry` once for each new report.
   [[nodiscard]] CopyEnd Confirmed(std::int64_t applied_position);
   [[nodiscard]] bool HasFork() const;
-  // An entry of a copy that the log will never have, or none. `own` is the last applied entry.
+  // Returns a copy's entry that this log will never have, or none. `own` is the last applied entry.
   [[nodiscard]] CopyEnd LostEntry(const CopyEnd& own) const;
 
  private:
@@ -44,7 +44,7 @@ class OffsiteRule {
     CopyEnd compared;
     CopyEnd matched;
     bool has_forked = false;
-    CopyEnd forked_at;  // the entry that has shown it
+    CopyEnd forked_at;  // the entry that revealed the fork
   };
 
   HasEntry has_entry_;

@@ -1,4 +1,4 @@
-// Settles what messages have paid in advance (shares/customer_share.h), from their responses.
+// Refunds or adds to the overhead that requests paid in advance (shares/customer_share.h).
 //
 // Cost: consecutive commands of one account are settled together.
 // Threads: one gateway's loop.
@@ -20,7 +20,7 @@ class OutcomeMeter {
  public:
   explicit OutcomeMeter(CustomerShares& shares) : shares_(shares) {}
 
-  // Takes each event that one of the loop's sessions has caused, before that session does.
+  // Call with each event that one of the loop's sessions has caused, before that session gets it.
   void OnEvent(const PrivateEvent& event);
   void OnEntryEnd();
 
@@ -34,21 +34,21 @@ class OutcomeMeter {
   std::optional<std::uint16_t> last_useful_;  // the command's index in this entry
 };
 
-// Settles the customers' free commands for their fills, and for the transfers that fund their orders.
-// Exactly one loop of a node passes it every event of the ring.
+// Credits free commands (CustomerLimits) for fills that paid a fee, and charges them for transfers
+// to other clusters. Exactly one loop of a node passes it every event of the ring.
 class FreeCommandMeter {
  public:
   void OnEvent(CustomerShares& shares, std::uint16_t template_id, std::span<const std::byte> event);
 
  private:
-  // A fill's maker is reported before its taker, and a fee of either pays for both.
+  // A fill's maker is reported before its taker. If either pays a fee, both earn free commands.
   AccountId maker_;
   bool has_maker_paid_ = false;
 };
 
-// Charges fills and FIX status reports to a low disk, because one command can cause thousands.
-// A fill or a cancelled order also shows that a command has not wasted the reserve.
-// Exactly one loop of a node passes it every event of the ring.
+// Charges fills and FIX status reports to the customer's share of a low disk, because one command
+// can cause thousands. A fill or a cancelled order also refunds a command in ReserveUse. Exactly
+// one loop of a node calls this with every event of the ring.
 void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,
                        std::span<const std::byte> event);
 

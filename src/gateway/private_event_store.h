@@ -35,8 +35,8 @@ class PrivateEventStore {
   // this when the responses have been sent.
   void PrefaultSpare();
 
-  // Adds a little to a stock of touched memory, until it holds `bytes` or all that the store will
-  // ever need. A burst of events takes its chunks from there.
+  // Prefaults a few more spare chunks, until they hold `bytes` or all that the store can still
+  // need. A burst of events then takes its chunks from this stock, without page faults.
   void GrowStock(std::size_t bytes);
 
   // Records that the account has reached `sequence`, even if the events were not seen here.

@@ -46,8 +46,8 @@ struct ApiResponse {
   std::string allow = {};      // as in ApiError
   bool is_csv = false;         // the body is CSV instead of JSON
   std::string next_page = {};  // the cursor of a paged response; empty on the last page
-  // Whether the log decided the response. Otherwise another copy of the request may have executed.
-  // Empty for a request that has submitted no command.
+  // True if the response is the request's final outcome. If false, another copy of the request may
+  // have executed. Empty for a request that has submitted no command.
   std::optional<bool> is_decided = std::nullopt;
   std::string crossings = {};  // for an edge: crossings.h
 };

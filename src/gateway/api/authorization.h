@@ -45,7 +45,6 @@
 
 namespace lockstep {
 
-// The permission bits that an endpoint with this security level requires.
 [[nodiscard]] std::uint32_t RequiredPermissions(Security security);
 
 // The permissions that a request needs, and its endpoint, which is part of the request id.
@@ -57,8 +56,8 @@ struct AccessRequirements {
   std::uint32_t any_of = 0;  // roles; each of them suffices instead of `permissions`
   // For an operator's route: the result of RouteOf. Empty: the trading API.
   std::string_view route = {};
-  // Replaces `endpoint` in an id that comes from the signature. If two routes with the same
-  // parameters share it, the log treats the same bytes as one request on either route.
+  // Replaces `endpoint` in a request id that comes from the signature. Two routes with the same
+  // parameters share a value, so that the same signed bytes count as one request on both.
   std::optional<std::uint64_t> twin_endpoint = {};
   // Takes the id from the signature even if there is a nonce.
   bool prefers_signature = false;
@@ -72,11 +71,10 @@ struct AccessRequirements {
 [[nodiscard]] std::string RouteOf(std::string_view method_and_path);
 [[nodiscard]] std::string RouteOf(const HttpRequest& request);
 
-// The credentials in a request's headers.
 struct CredentialHeaders {
   std::string_view api_key = {};  // X-MBX-APIKEY
   std::string_view token = {};    // the Authorization header after "Bearer "
-  std::string_view pass = {};     // see KeyHold
+  std::string_view pass = {};     // exempts the request from a KeyHold
 };
 [[nodiscard]] CredentialHeaders ReadCredentialHeaders(const HttpRequest& request);
 

@@ -45,8 +45,8 @@ namespace lockstep {
          endpoint.id == EndpointId::kFiatOrders;
 }
 
-// Returns the cluster of such a request: the one that it names, otherwise the custody cluster,
-// otherwise the first. Requires a map with a cluster.
+// Returns the cluster that serves a wallet request: the one that it names, otherwise the custody
+// cluster, otherwise the first. Requires a map with a cluster.
 [[nodiscard]] const PartitionCluster& FindWalletCluster(const Parameters& parameters,
                                                         const PartitionMap& map);
 
@@ -75,21 +75,21 @@ inline constexpr std::string_view kStreamBalancesMethod = "userDataStream.balanc
 // merges the parts, and takes the page that `skip` and `limit` select from the newest `depth` rows.
 inline constexpr std::string_view kPartHeader = "X-Lockstep-Part";
 
-// ---- nodes and edges of release 0.4, whose leaders fetch no funds for REST or the WebSocket API ----
+// ---- release 0.4, whose leaders fetch no funds for REST or the WebSocket API ----
 
-// Returns whether the cluster is known to have no such node: it has reported rules 10.
+// Returns whether the cluster is known to have no node of release 0.4: it has reported rules 10.
 [[nodiscard]] inline bool FetchesOwnFunds(const PartitionState& state, std::string_view cluster) {
   constexpr std::uint32_t kRulesOfFundedRequests = 10;
   return state.RulesOf(cluster) >= kRulesOfFundedRequests;
 }
 
-// Returns whether such a node may report that the request lacks funds.
+// Returns whether a node of release 0.4 may report that the request lacks funds.
 [[nodiscard]] bool MayNeedFunds(const Endpoint& endpoint, const Parameters& parameters);
 
-// With the first header, such a node responds to an underfunded request with the missing amount, and
-// allows a retry. With the second, a node does not execute the request, but transfers the account's
-// funds: "B USDT 250000000" sends up to that many units to cluster B, unless B has rules 10. On the
-// WebSocket API, the request's members "mayTransfer" and "fetch" have the same meaning.
+// With kMayTransferHeader, a 0.4 node responds to an underfunded request with the missing amount,
+// and allows a retry. With kFetchHeader, a node does not execute the request, but transfers the
+// account's funds: "B USDT 250000000" sends up to that many units to cluster B, unless B has rules
+// 10. On the WebSocket API, the request's members "mayTransfer" and "fetch" have the same meaning.
 inline constexpr std::string_view kMayTransferHeader = "X-Lockstep-May-Transfer";
 inline constexpr std::string_view kFetchHeader = "X-Lockstep-Fetch";
 

@@ -29,10 +29,10 @@ struct Crossings {
   std::vector<std::string> frozen = {};    // symbols that their target may have opened already
   std::vector<std::string> imported = {};  // symbols that their source may still show
 
-  // Only a read of balances has the rest.
+  // The members below are set only for a read of balances.
   std::uint64_t sequence = 0;  // of the account's latest event
   std::vector<Lock> locks = {};
-  TransferList transfers = {};  // the account's, and the numbers of all accounts
+  TransferList transfers = {};  // the account's transfers, and each cluster pair's counters
 };
 
 [[nodiscard]] std::string ToJson(const Crossings& crossings);

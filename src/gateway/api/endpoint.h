@@ -42,7 +42,7 @@ enum class EndpointId : std::uint8_t {
   kTransfer,
   kTransferHistory,
   kEmptyList,    // for features that this exchange lacks, such as margin trading: []
-  kEmptyMarket,  // likewise, for a whole market: {"symbols":[]}
+  kEmptyMarket,  // for a whole market that it lacks: {"symbols":[]}
   kSubscribeUserData,
   kUnsubscribeUserData,
   kSubscribeBySession,
@@ -189,7 +189,6 @@ struct Endpoint {
 
 [[nodiscard]] std::span<const Endpoint> Endpoints();
 
-// Returns whether the endpoint belongs to the futures API.
 [[nodiscard]] constexpr bool IsFutures(const Endpoint& endpoint) {
   return endpoint.path.starts_with("/fapi/") || endpoint.path.starts_with("/futures/");
 }

@@ -236,7 +236,7 @@ class EngineQueries final : public EgressSession {
 
   // Sets `balances` and `profile`.
   [[nodiscard]] bool QueryBalances(AccountId account, std::int64_t received_ns, Done done);
-  // The same, and sets `frozen_locks` and `transfers` as they are at that moment.
+  // Like QueryBalances, and also sets `frozen_locks` and `transfers` from the same state.
   [[nodiscard]] bool QueryWallet(AccountId account, std::int64_t received_ns, Done done);
   // Sets `order`.
   [[nodiscard]] bool QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
@@ -262,7 +262,7 @@ class EngineQueries final : public EgressSession {
   // Sets `risk` and `more`.
   [[nodiscard]] bool QueryRisk(std::uint64_t page, std::int64_t min_ratio_ppm,
                                std::int64_t received_ns, Done done);
-  // Both set `timeline`. A `withdrawal` of 0 selects the deposit.
+  // Both set `timeline`. QueryReceipt looks up `withdrawal`, or `deposit` if `withdrawal` is 0.
   [[nodiscard]] bool QueryTimeline(std::uint64_t place, std::int64_t received_ns, Done done);
   [[nodiscard]] bool QueryReceipt(std::uint64_t withdrawal, std::string_view deposit,
                                   std::int64_t received_ns, Done done);

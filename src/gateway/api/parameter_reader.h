@@ -86,7 +86,6 @@ class ParameterReader {
   // Accepts the parameter without using it.
   void Ignore(std::string_view name);
   [[nodiscard]] const Parameters& parameters() const { return parameters_; }
-  // Accepts all unread parameters.
   void IgnoreOthers();
   // Fails with kUnreadParameters if a parameter has not been read; for futures, with kNotRequired.
   void CheckAllRead();

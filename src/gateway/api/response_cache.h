@@ -21,7 +21,6 @@
 
 namespace lockstep {
 
-// Identifies a request by its account and request id.
 struct RequestKey {
   std::uint64_t account;
   RequestId id;

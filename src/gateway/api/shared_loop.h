@@ -24,7 +24,6 @@ struct SharedLoop {
   std::uint64_t first_session;  // the first session id that the second gateway may use
 };
 
-// Why a gateway rejects all commands.
 enum class TradingRefusal : std::uint8_t { kNone, kStorageFailed, kShuttingDown };
 
 // Returns the error for rejected commands; empty if commands are accepted.

@@ -47,7 +47,6 @@ class SignedRequests {
   using Table = CommandTable<Request>;
   using Place = Table::Place;
 
-  // `response_bytes` is the size of the response cache.
   SignedRequests(CommandsInFlight& in_flight, Table::User& user, std::size_t response_bytes,
                  const Clock& clock)
       : clock_(clock), requests_(in_flight, user), responses_(response_bytes) {}

@@ -77,7 +77,7 @@ class BinanceGateway {
     std::vector<Loop> more_loops = {};
     std::shared_ptr<ListenKeys> listen_keys = std::make_shared<ListenKeys>();
     CustomerShares* shares = nullptr;  // null: customers have no limits
-    // Whether an operator has signed the request, which then passes its address's limits.
+    // Whether an operator has signed the request. If so, its address's rate limits do not apply.
     std::function<bool(const HttpRequest&)> is_operator = nullptr;
     // TimelineKeeper::IsWitnessed. Null: no deposit address waits for a connector.
     std::function<bool(std::int64_t position, std::int64_t wall_ns)> is_witnessed = nullptr;

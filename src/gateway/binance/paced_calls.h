@@ -41,7 +41,7 @@ class PacedCalls {
  public:
   // Less than the default recvWindow.
   static constexpr std::int64_t kMaxWaitNs = 3 * kNsPerSecond;
-  // An edge takes a longer silence for a lost response.
+  // For a request from an edge, which treats a longer silence as a lost response.
   static constexpr std::int64_t kMaxRelayedWaitNs = 800 * kNsPerMs;
   static constexpr std::size_t kMaxQueued = 4'096;
 

@@ -85,7 +85,7 @@ class WebSocketApiSession final : public WebSocketSession {
   std::int64_t logon_ns_ = 0;                        // wall clock
   std::optional<std::uint32_t> logon_subscription_;  // opened by userDataStream.subscribe
   bool is_ending_ = false;
-  std::int64_t balance_reads_ns_ = 0;  // when the earlier reads are paid for
+  std::int64_t balance_reads_ns_ = 0;  // MayReadBalances refuses reads before this time
 };
 
 }  // namespace lockstep

@@ -19,7 +19,8 @@
 
 namespace lockstep {
 
-// Returns 0 unless the event responds to a command of the receiving session, in that command's entry.
+// Returns the stamp of the command that the event responds to. Returns 0 unless the receiving
+// session sent that command, and the event belongs to the command's own log entry.
 [[nodiscard]] inline std::int64_t CommandStampOf(const PrivateEvent& event) {
   return event.own && !event.is_query_response && event.command_index != kDueWorkIndex
              ? ReplyHeaderOf(event.message()).receivedNs()
@@ -34,7 +35,7 @@ class CommandCopies {
     std::vector<std::byte> bytes;
   };
 
-  // Call one of these for every command. NoteTime is enough while no copies are kept.
+  // Call NextStamp or NoteTime for every command. NoteTime is enough while no copies are kept.
   [[nodiscard]] std::int64_t NextStamp(std::int64_t received_ns) {
     last_stamp_ = std::max(received_ns, last_stamp_ + 1);
     return last_stamp_;

@@ -25,8 +25,8 @@ struct TransferSender {
 // Returns why the sender may not send this TransferOut or InternalTransfer. Otherwise fills in the
 // fields that belong to the gateway, and returns an empty text. Requires a checked shape.
 //
-// A transfer that names a wrong cluster or another user's account loses its target. The engine then
-// rejects it, unless it repeats a request that was valid at the time.
+// If a transfer names a wrong cluster or another user's account, this clears its target. The engine
+// then rejects the transfer, unless it is a duplicate of a request that was valid at the time.
 [[nodiscard]] std::string_view AdmitCustomerTransfer(std::span<std::byte> command,
                                                      const TransferSender& sender);
 

@@ -2,8 +2,8 @@
 // the account's other clusters. The session sees only each command's final response.
 //
 // Later commands do not wait. If one of them cancels or changes a waiting order, that order is
-// *given up*: it gets INSUFFICIENT_BALANCE, which was true at its place in the session's order. So is
-// a request that waited on another connection, because nobody here knows what followed it there.
+// *given up*: it gets INSUFFICIENT_BALANCE, which was true when it was sent. So does a duplicate of
+// a request that waited on another connection, whose later commands are unknown here.
 // The engine itself rejects a waiting order that another connection or a countdown has cancelled.
 // If the node stops leading, a waiting command resolves like any other command in flight.
 //

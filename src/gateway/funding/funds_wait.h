@@ -33,7 +33,7 @@ class FundsWait {
 
   // Asks for the shortfall of a FundsMissing event.
   void Ask(std::span<const std::byte> funds_missing, std::int64_t now_ns);
-  // After kArrived, send the command again. It may still lack funds, which others may have taken.
+  // After kArrived, send the command again. It may still lack funds if other commands took them.
   [[nodiscard]] Progress Check(std::int64_t now_ns) const {
     return IsOverdue(now_ns) ? Progress::kFailed
                              : board_.ProgressOf(fetch_, now_ns, fresh_after_ns_);

@@ -1,4 +1,4 @@
-// Decides whether a command may still execute after a later command of its session has.
+// Decides whether a command that waits for funds may still execute after a later command.
 #pragma once
 
 #include <cstddef>

@@ -45,7 +45,7 @@ class CsvWriter {
     }
     return Plain("\"");
   }
-  // A name that the operator has chosen. It stays unchanged unless it could be a formula or needs quotes.
+  // An operator-chosen name. Written unchanged unless it may be a formula or needs quotes.
   CsvWriter& Name(std::string_view name) {
     const bool is_plain = !name.starts_with('-') && std::ranges::none_of(name, [](char c) {
       return c <= ',' || c == ';' || c == '=' || c == '@';

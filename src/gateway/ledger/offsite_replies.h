@@ -18,7 +18,8 @@
 
 namespace lockstep {
 
-// Lists are polled many times a second, and must not keep the second site busy while nothing happens.
+// Which responses wait. Lists are polled many times a second, and must not keep the second site
+// busy while nothing happens.
 enum class HeldBodies : std::uint8_t {
   kAll,
   // All but a body that was confirmed before. Only for a list that never returns to an old state.

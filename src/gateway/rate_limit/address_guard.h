@@ -5,7 +5,7 @@
 // health probes, which bypass this class. REST and the WebSocket API charge their published weights
 // themselves. /metrics and stream handshakes count only as raw requests, so that a mass reconnect
 // is not mistaken for an attack. Every other request has weight 1.
-// Cancels, closing orders, index prices and operators' requests pass both the limits and a ban.
+// Cancels, closing orders, index prices and operators' requests are exempt from limits and bans.
 //
 // Threads: the trading loop.
 #pragma once

@@ -52,7 +52,6 @@ class LocalAddressCounts {
   std::unordered_map<std::string, std::shared_ptr<AddressCounts::Count>> cached_;
 };
 
-// A thread-safe AddressBans.
 // Threads: any.
 class SharedBans {
  public:

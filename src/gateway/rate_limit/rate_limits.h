@@ -4,7 +4,7 @@
 //
 // Shape: one table per interval, cleared when the next interval starts. Orders are counted on the
 // account's owner loop (owner_loops.h), and addresses across all loops (address_limits.h).
-// An order limit that CustomerShares has is counted there instead, for the whole customer.
+// If CustomerShares has an order limit, it counts the orders instead, for the whole customer.
 //
 // Threads: one trading loop.
 #pragma once
@@ -59,7 +59,6 @@ class RateLimits {
   // Counts a request, even one over the limit. Empty if the request is admitted.
   [[nodiscard]] std::optional<Rejection> ChargeWeight(std::string_view address,
                                                       std::uint32_t weight, std::int64_t wall_ns);
-  // Returns the rejection if the address is banned.
   [[nodiscard]] std::optional<Rejection> FindBan(std::string_view address,
                                                  std::int64_t wall_ns) const;
   [[nodiscard]] std::uint64_t UsedWeight(std::string_view address, std::int64_t wall_ns);

@@ -21,7 +21,6 @@ namespace lockstep {
 
 class Connection;
 
-// The server, as its connections see it.
 class ConnectionOwner {
  public:
   virtual ~ConnectionOwner() = default;
@@ -51,7 +50,7 @@ class Connection final : public TcpConnection, public SessionTransport {
   void OnReadable() override;
   void OnWritable() override;
   void OnClose() override;
-  // Reads on, once the customer's share has admitted what has been read.
+  // Resumes reading once the customer's share has admitted the messages that were already read.
   void ContinueInput();
   // Writes until the queue is empty or the socket is full. False: the connection is broken.
   [[nodiscard]] bool WriteQueued();

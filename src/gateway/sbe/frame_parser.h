@@ -33,7 +33,6 @@ class FrameParser {
   template <class Handler>
   FrameError Feed(std::span<std::byte> bytes, Handler&& handler);
 
-  // Size of the buffered incomplete message.
   [[nodiscard]] std::size_t PartialBytes() const { return partial_.size(); }
 
  private:

@@ -23,7 +23,7 @@ class OutboundQueue {
  public:
   void set_version(WireVersion version) { version_ = version; }
 
-  // Queues one frame, which has the log's form, in the client's version.
+  // Queues one frame, and translates it from the log's schema version to the client's.
   void Append(std::span<const std::byte> frame);
   // Queues frames that clients of every version can read.
   void AppendShared(std::shared_ptr<const std::vector<std::byte>> buffer);

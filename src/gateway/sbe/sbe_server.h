@@ -97,7 +97,6 @@ class SbeServer final {
   SbeServer(const SbeServer&) = delete;
   SbeServer& operator=(const SbeServer&) = delete;
 
-  // Starts the loops.
   void Start();
 
   // Opens the port. Requires Start. Returns any error from Listener::Open.

@@ -50,7 +50,6 @@
 
 namespace lockstep {
 
-// The session's connection.
 class SessionTransport {
  public:
   virtual ~SessionTransport() = default;
@@ -112,7 +111,6 @@ class Session final : public EgressSession {
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] OutboundQueue& outbound() { return outbound_; }
   [[nodiscard]] const OutboundQueue& outbound() const { return outbound_; }
-  // The number of outstanding commands and queries.
   [[nodiscard]] std::size_t InFlightCount() const { return commands_.InFlightCount(); }
 
  private:

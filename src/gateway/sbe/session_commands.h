@@ -67,8 +67,8 @@ class SessionCommands final : private CommandTable<SentCommand>::User,
   // Stops tracking the command that this event responds to.
   void OnCommandEvent(const PrivateEvent& event);
   [[nodiscard]] std::uint16_t answered_template_id() const { return answered_template_id_; }
-  // Call before OnCommandEvent. Returns true if the event responds to a credit or a
-  // debit, and will be sent once the second site has its entry. Later responses overtake it.
+  // Call before OnCommandEvent. Returns true if the event responds to a credit or a debit, and is
+  // held until the second site has its log entry. Later responses overtake it.
   [[nodiscard, gnu::noinline]] bool HoldForOffsite(const PrivateEvent& event);
   // Stops tracking a CancelAll that has ended in a later entry. Returns false if this session had
   // not sent it, or has already reported its outcome as unknown.
@@ -87,13 +87,12 @@ class SessionCommands final : private CommandTable<SentCommand>::User,
 
   // Submits the account's cancel on disconnect. Returns false if it could not be written.
   [[nodiscard]] bool SubmitDisconnectCancel();
-  // Tells the engine, once in each ingress epoch, if this session protects all orders of the account.
-  // They may come from other connections, so this cannot wait for a command.
+  // If the session's cancel on disconnect covers the whole account, tells the engine once per
+  // ingress epoch. Orders may come from other connections, so this cannot wait for a command.
   void GuardAccount();
 
   [[nodiscard]] FundedCommands& funded() { return funded_; }
   [[nodiscard]] std::size_t queries() const { return queries_; }
-  // The number of outstanding commands and queries.
   [[nodiscard]] std::size_t InFlightCount() const {
     return commands_.size() + queries_ + held_.size();
   }
@@ -104,7 +103,6 @@ class SessionCommands final : private CommandTable<SentCommand>::User,
   [[nodiscard]] WrittenCommand* FindWaiting(const RequestId& id) override;
   void OnGivenUp(const PrivateEvent& rejection) override;
   void SubmitQuery(std::span<std::byte> message, std::int64_t received_ns);
-  // Redirects a message that this node cannot serve.
   void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
   // Counts the command's new orders. Returns false, after responding, if they exceed a limit.
   [[nodiscard]] bool CountOrders(std::span<const std::byte> message);

@@ -28,7 +28,7 @@ class SessionInput {
 
   // Returns false to stop reading messages.
   bool OnMessage(std::span<std::byte> message);
-  // The session has a key, or its key has other permissions.
+  // Selects the customer's share. Call when the session gets a key, or its permissions change.
   void OnKey();
   // Asks the engine for the account's last private sequence, which completes a verified Logon.
   void ContinueLogon();

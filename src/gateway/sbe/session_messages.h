@@ -30,7 +30,6 @@ class FramedMessage {
   std::size_t size_ = 0;
 };
 
-// The contents of a SessionReject.
 struct Rejection {
   RequestId request_id;
   sbe::SessionError::Value error = sbe::SessionError::NONE;

@@ -1,7 +1,7 @@
 // The settings of [customers]. A customer is a main account with its sub-accounts, and each limit
 // counts all ports of a node together. 0: no limit.
 //
-// The limits that are on by default delay messages. Those that refuse are the operator's choice.
+// The limits that are on by default only delay messages. Limits that refuse are off by default.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@ namespace lockstep {
 struct CustomerLimits {
   std::uint64_t orders_per_10_seconds = 0;
   std::uint64_t orders_per_day = 0;
-  // Commands that make history store a row, beyond those that the customer's fees have paid for.
+  // Commands that add a row to history. Fills that pay a fee refill this daily allowance.
   std::uint64_t free_commands_per_day = 0;
   // These two apply to each Lane. Overhead is a message that changes no order and no balance.
   std::uint64_t messages_per_second = 0;
@@ -28,8 +28,8 @@ struct CustomerLimits {
 
   std::uint64_t disk_reserve_mib = 0;       // see DiskBudget
   std::uint64_t auth_changes_per_hour = 0;  // in an embedded Auth service
-  bool shares_market_streams = false;       // an address holds at most half of them
-  // Whether an exchange of several clusters accepts a maxPosition, which counts only one of them.
+  bool shares_market_streams = false;       // an address may hold at most half of all streams
+  // Whether an exchange of several clusters accepts maxPosition, which counts only one cluster.
   bool allows_max_position_per_cluster = true;
 };
 

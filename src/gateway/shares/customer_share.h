@@ -1,8 +1,8 @@
 // What each customer may still use of a node's gateways.
 //
-// Every message pays overhead in advance, and a command that changes an order or a balance earns
-// back twice as much. So trading is never slowed by overhead, while a loop of refusals, heartbeats
-// or queries is. Nothing leaks if a response is lost, because time refills every budget.
+// Every message is charged to the *overhead* budget in advance, and a command that changes an order
+// or a balance earns back twice as much. So this budget never slows trading, but does slow a loop
+// of rejections, heartbeats or queries. A lost response leaks nothing: time refills every budget.
 //
 // Customers without funds pay from one common budget. Only the engine knows who has funds, so a
 // customer's messages prompt a funds check through the query ring. A small budget of each
@@ -62,7 +62,7 @@ class CustomerShares;
 
 class CustomerShare {
  public:
-  // A query pays this much until its response arrives, which keeps 32 queries in flight at most.
+  // A query is charged this much overhead until its response arrives, so at most 32 are in flight.
   static constexpr std::uint32_t kQueryDeposit = 32;
   static constexpr std::uint32_t kMaxQueriesInFlight = 32;
   static constexpr std::uint32_t kRowsPerOverhead = 32;
@@ -73,7 +73,7 @@ class CustomerShare {
   // overdraw the budget, so that a busy connection does not starve the customer's other ones.
   [[nodiscard]] std::optional<ShareLimit> Admit(Demand demand, bool is_overdue,
                                                 std::int64_t now_ns);
-  // Charges the further commands of a message that has been admitted.
+  // Charges the extra commands of an admitted message that has several.
   void ChargeCommands(Lane lane, std::uint32_t commands);
   void ChargeRead(std::uint32_t overhead);
 
@@ -90,7 +90,7 @@ class CustomerShare {
   [[nodiscard]] bool is_funded() const { return funds_.load() >= Funds::kHeld; }
   [[nodiscard]] bool lacks_funds() const { return funds_.load() == Funds::kNone; }
 
-  // Whether the lane has some of today's share of the disk left. Counts a hit if not.
+  // Whether the lane has some of today's share of the disk left. If not, counts it in hits().
   [[nodiscard]] bool HasDiskRoom(Lane lane);
   void ChargeDisk(Lane lane, std::uint64_t records);
   [[nodiscard]] ReserveUse& Reserve(ReservePurpose purpose) {
@@ -99,7 +99,7 @@ class CustomerShare {
   // Charges the command to a low disk, or returns false if there is no room for it.
   [[nodiscard]] bool AdmitToDisk(std::span<const std::byte> command);
 
-  // Whether the customer has a free command left, if this command needs one. Counts a hit if not.
+  // Whether a free command (CustomerLimits) is left, if one is needed. If not, counts it in hits().
   [[nodiscard]] bool HasFreeCommand(std::span<const std::byte> command);
   // Takes the free commands that the command needs, or returns false if none is left.
   [[nodiscard]] bool TakeFreeCommands(std::span<const std::byte> command);
@@ -124,13 +124,13 @@ class CustomerShare {
     SharedBucket overhead;
     SharedBucket ring_turns;  // while the command ring is congested
     SharedBucket overdraft;
-    SharedBucket minimum;  // whatever other customers do
+    SharedBucket minimum;  // guaranteed, whatever other customers do
     SharedBucket free_commands;
     DailyBytes disk;
   };
 
   [[nodiscard]] Budget& Own(Lane lane) { return budgets_[static_cast<std::size_t>(lane)]; }
-  // The customer's own budget, or the common one of those without funds.
+  // The customer's own budget, or the common budget of customers without funds.
   [[nodiscard]] Budget& Paying(Lane lane);
   [[nodiscard]] CustomerShare& DiskPayer();
   [[nodiscard]] std::uint32_t MessageCost() const;

@@ -25,8 +25,8 @@ inline constexpr Demand kSubscriptionDemand = {Lane::kRead, 2};
 // A short request with a long response: a resend, a whole book, or the list of all symbols.
 inline constexpr Demand kBulkReadDemand = {Lane::kRead, 32};
 
-// These all require a command that has passed the shape check.
-// The command that a durable session's step executes, or none. Any other command is its own result.
+// The functions below require a command that has passed the shape check.
+// Returns the command inside a SessionStep, or an empty span. Other commands are returned as is.
 [[nodiscard]] std::span<const std::byte> CommandIn(std::span<const std::byte> message);
 [[nodiscard]] Lane LaneOfCommand(std::span<const std::byte> command);
 // Whether the order can only reduce a position, if its symbol is a contract.

@@ -12,7 +12,7 @@ namespace lockstep {
 
 class DiskBudget {
  public:
-  // What a command, one side of a fill or a FIX status report counts, for the log and history.
+  // The estimated bytes, in log and history, of a command, one side of a fill or a status report.
   static constexpr std::uint64_t kRecordBytes = 512;
 
   // With a reserve of 0, the disk is never low.
@@ -24,13 +24,13 @@ class DiskBudget {
 
   [[nodiscard]] bool is_low() const { return free_bytes_.load() < kLowReserves * reserve_bytes_; }
   [[nodiscard]] bool is_at_reserve() const { return free_bytes_.load() <= reserve_bytes_; }
-  // A number that stays the same only while the disk stays at the reserve.
+  // Identifies the current shortage. It stays the same only while the disk stays at the reserve.
   [[nodiscard]] std::uint64_t shortage() const { return shortage_.load(); }
   // How many commands a customer may waste in one shortage: see ReserveUse.
   [[nodiscard]] std::uint64_t WasteAllowance() const;
-  // `factor` is a market maker's.
+  // A customer's bytes per day for the ordinary lane. `factor` is a market maker's multiplier.
   [[nodiscard]] std::uint64_t OrdinaryShare(std::uint64_t factor = 1) const;
-  // For cancels and closing orders, which may use the reserve.
+  // The bytes per day for cancels and closing orders, which may use the reserve.
   [[nodiscard]] std::uint64_t UrgentShare(std::uint64_t factor = 1) const;
 
  private:

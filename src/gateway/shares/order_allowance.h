@@ -13,7 +13,7 @@
 
 namespace lockstep {
 
-// A closing order may exceed the limit of 10 seconds by this factor, and ignores that of the day.
+// A closing order may exceed the 10-second limit by this factor, and ignores the daily limit.
 inline constexpr std::uint64_t kClosingOrderFactor = 2;
 
 class OrderAllowance {

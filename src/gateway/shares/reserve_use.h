@@ -1,8 +1,8 @@
 // Bounds what one customer wastes of the disk's reserve.
 //
 // Only the engine knows whether a cancel finds its order. So every command counts as waste, and a
-// cancelled order or a fill takes one back. Time renews nothing. Beyond the allowance, each wasted
-// command adds a second to the pause between commands, which admits about 8,000 in a year.
+// cancelled order or a fill refunds one. The allowance does not refill over time. Beyond it, each
+// wasted command adds a second to the pause between commands, which admits about 8,000 in a year.
 //
 // Threads: any. Times are monotonic.
 #pragma once
@@ -33,7 +33,7 @@ class ReserveUse {
 
  private:
   mutable std::mutex mutex_;
-  std::uint64_t shortage_ = 0;  // the one that the counts belong to
+  std::uint64_t shortage_ = 0;  // the DiskBudget::shortage that the counts belong to
   std::uint64_t allowed_waste_ = 0;
   std::int64_t excess_waste_ = 0;
   std::int64_t paused_until_ns_ = 0;

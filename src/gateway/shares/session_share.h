@@ -34,7 +34,7 @@ class SessionShare {
   [[nodiscard]] bool ReportUnread(std::size_t bytes);
 
  private:
-  // A session with a shorter backlog is not the cause of its customer's.
+  // A session with a smaller backlog is never ended for exceeding its customer's unread limit.
   static constexpr std::size_t kHarmlessUnreadBytes = std::size_t{256} << 10U;
 
   void LeaveUnfunded();

@@ -15,7 +15,7 @@ namespace lockstep {
 
 class SharedBucket {
  public:
-  // Tokens arrive in steps. A paced flood then causes one disk sync a step, not one a message.
+  // Tokens arrive in steps, so a throttled flood causes one disk sync per step, not per message.
   static constexpr std::int64_t kStepNs = 50 * kNsPerMs;
   static constexpr std::int64_t kMaxDebtNs = 5 * kNsPerSecond;
 

@@ -8,7 +8,6 @@
 
 namespace lockstep {
 
-// A user data stream that a client asks for.
 struct ListenKeyRequest {
   std::string key;
   std::vector<std::string> events = {};  // the names of the wanted events; empty: the default set
@@ -37,7 +36,7 @@ inline constexpr std::string_view kLeaderTopic = "/topic/cluster/leader";
 inline constexpr std::array kStreamRoots = {"/ws", "/stream", "/fstream", "/public", "/market"};
 
 // `path` is /ws… or /stream…, prefixed by a futures root for futures, or a futures root alone.
-// `query` is the text after '?'. Segments that are not stream names (empty, or a bare number) are ignored.
+// `query` follows '?'. Segments that are not stream names (empty, or a bare number) are ignored.
 [[nodiscard]] StreamPath ParseStreamPath(std::string_view path, std::string_view query);
 
 // Returns the query that ParseStreamPath reads as `keys`.

@@ -42,11 +42,11 @@ struct StreamLimits {
   std::size_t max_total_streams = 1'000'000;
   // Lockstep's own topics have the longest names.
   std::size_t max_name_bytes = 64;
-  // Messages that one loop has yet to pass to its sessions: seconds of the busiest market.
+  // Messages that a loop has yet to pass to its sessions; enough for seconds of the busiest market.
   std::size_t max_undelivered_bytes = std::size_t{128} << 20U;
   // While more requests wait for the feed, new connections are refused. Each takes about 200 bytes.
   std::size_t max_waiting_requests = 500'000;
-  // Whether an address must leave as many streams free as it holds.
+  // Whether an address may hold no more streams than remain free, beyond one connection's limit.
   bool shares_streams = false;
 };
 
@@ -77,7 +77,7 @@ class StreamSession final : public WebSocketSession {
                 StreamServices& services);
 
   void OnText(std::string_view text, std::int64_t received_ns) override;
-  // True while a busy feed has yet to handle the previous message, so that clients take turns there.
+  // True while a busy feed has not handled this client's last request, so that clients take turns.
   [[nodiscard]] bool IsBackPressured() const override;
   [[nodiscard]] std::string ShutdownNotice(std::int64_t wall_ns) const override {
     return StreamShutdownEvent(wall_ns, combined_, microseconds_);
@@ -88,7 +88,7 @@ class StreamSession final : public WebSocketSession {
   struct Delivery {
     std::shared_ptr<const StreamMessage> message;
     std::shared_ptr<const std::string> wrapping;  // {"stream":"…","data":
-    // The payload in microseconds, and an array's elements. The first session that needs them builds them.
+    // The payload in microseconds, and an array's elements. Both are built on first use.
     std::shared_ptr<const std::string> in_microseconds = nullptr;
     std::vector<std::shared_ptr<const std::string>> elements = {};
     // At most one is set. Otherwise the message is written at the end of this loop iteration.
@@ -107,7 +107,6 @@ class StreamSession final : public WebSocketSession {
   };
 
   void Handle(const StreamRequest& request);
-  // Handles SUBSCRIBE and UNSUBSCRIBE.
   void ChangeSubscriptions(StreamRequest request);
   void OpenUserStreams(const std::vector<ListenKeyRequest>& keys);
   void SendMessage(const Delivery& delivery, WebSocketText text);

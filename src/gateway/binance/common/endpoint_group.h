@@ -73,7 +73,7 @@ class EndpointGroup {
   }
 
   // Lets the engine check the order without placing it. Calls `then` with the reason for which the
-  // order would be rejected, or NONE. A lack of funds or margin is no reason, as on Binance.
+  // order would be rejected, or NONE. As on Binance, the check ignores a lack of funds or margin.
   void TestOrder(const ApiCall& call, const PlaceRequest& request,
                  std::function<void(sbe::RejectReason::Value)> then);
 

@@ -39,7 +39,6 @@ struct GatewayState {
     return known == marks.end() ? ContractMark() : known->second;
   }
 
-  // Returns whether this node's cluster trades the symbol.
   [[nodiscard]] bool IsTradedHere(const SymbolInfo& symbol) const {
     return partition == nullptr ||
            partition->Find(symbol.name).place == PartitionView::Place::kHere;

@@ -82,7 +82,7 @@ class HistoryAccess final : public OutcomeRebuilder {
   void ReadPayments(const ApiCall& call, const PaymentQuery& query,
                     std::function<void(const ApiCall&, const std::vector<Payment>&)> then);
 
-  // The same for a lookup that returns an optional order or order list. Empty is kNoSuchOrder.
+  // Responds with the order or order list that `lookup` returns, or kNoSuchOrder if there is none.
   template <class Lookup, class Write>
   void RespondWithOrder(const ApiCall& original, Lookup lookup, Write write) {
     Read(original, std::move(lookup),

@@ -26,7 +26,8 @@ struct RangeParameters {
   bool has_pages = false;  // whether the endpoint takes `page`, which counts from 1
 };
 
-// Errors: kInvalidParameter if endTime is before startTime, or if `page` is 0 or starts beyond kMaxSkippedRows; kLookupTooBig beyond `max_hours`.
+// Errors: kInvalidParameter if endTime is before startTime, or if `page` is 0 or starts beyond
+// kMaxSkippedRows; kLookupTooBig beyond `max_hours`.
 [[nodiscard]] HistoryRange ReadRange(ParameterReader& reader, const RangeParameters& parameters);
 
 }  // namespace lockstep

@@ -11,9 +11,9 @@ namespace lockstep {
 
 // A longer body is neither cached nor copied, and does not fit into a WebSocket's backlog.
 inline constexpr std::size_t kMaxCopiedResponseBytes = (std::size_t{8} << 20U) - 1'024;
-// More than a million orders.
+// Enough for more than a million orders.
 inline constexpr std::size_t kMaxCancelListBytes = std::size_t{512} << 20U;
-// A list from history is written in one step.
+// The longest list that a duplicate request gets, because history rebuilds it in one step.
 inline constexpr std::int64_t kMaxRebuiltCancels = 5'000;
 
 // The final response to a request that succeeded, but whose result cannot be sent.

@@ -26,7 +26,8 @@ class MigrationRecords {
 
   // See Crossings::migrations.
   [[nodiscard]] std::uint64_t version() const { return version_; }
-  // Whether a symbol that has left still has orders here. Events then count those orders' locks.
+  // Whether a symbol that has migrated away still has orders here. Balance events then include the
+  // funds that those orders lock.
   [[nodiscard]] bool has_orders_to_drop() const { return dropping_ != 0; }
 
   // The crossings for a read of orders, and for the response to EngineQueries::QueryWallet.

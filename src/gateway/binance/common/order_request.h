@@ -81,7 +81,6 @@ struct PlaceListRequest {
   ResponseType response_type = ResponseType::kResult;
 };
 
-// Identifies an order list by its id, its client id, or both.
 struct OrderListIds {
   std::uint64_t list_id = 0;
   std::string client_id;

@@ -51,7 +51,6 @@ struct OrderSubmitterLimits {
   std::size_t max_in_flight = 65'536;
 };
 
-// Everything needed to resubmit a request.
 struct OrderRetry {
   ApiCall call;
   CommandBytes command;

@@ -16,7 +16,7 @@ inline std::vector<const SymbolInfo*> ListContracts(const GatewayState& state,
     return {one};
   }
   std::vector<const SymbolInfo*> contracts;
-  // Every contract has feeds, so this walks no spot symbol.
+  // Every contract has an entry in `feeds`, so this loop skips the spot symbols.
   for (const auto& [id, feeds] : state.feeds) {
     if (const SymbolInfo* const symbol = state.reference.FindSymbol(id);
         symbol != nullptr && symbol->perpetual) {

@@ -9,7 +9,6 @@
 namespace lockstep {
 
 [[nodiscard]] PlaceRequest ReadFuturesOrder(ParameterReader& reader, const ApiCall& call);
-// Reads a conditional order.
 [[nodiscard]] PlaceRequest ReadAlgoOrder(ParameterReader& reader, const ApiCall& call);
 [[nodiscard]] ReplaceRequest ReadModification(ParameterReader& reader);
 // Limits an order from ReadFuturesOrder to what kPermissionReduce allows: it closes a position at

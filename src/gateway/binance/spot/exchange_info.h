@@ -1,6 +1,6 @@
 // GET /api/v3/exchangeInfo: the spot symbols, their filters, and the rate limits.
 //
-// Cost: all requests with the same filters share one list, until a symbol or the partition map changes.
+// Cost: requests with the same filters share one list until a symbol or the partition map changes.
 // Threads: the trading loop.
 #pragma once
 

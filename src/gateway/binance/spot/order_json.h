@@ -27,7 +27,6 @@ void WriteCancelled(JsonWriter& json, const StoredOrder& order, std::string_view
 void WriteAmended(JsonWriter& json, const StoredOrder& order, std::uint64_t execution_id,
                   std::string_view old_client_order_id, const ReferenceData& reference);
 
-// An order in a query response.
 void WriteQueriedOrder(JsonWriter& json, const StoredOrder& order, const ReferenceData& reference);
 
 // The stream event executionReport. `now_ns` is the event time ("E").

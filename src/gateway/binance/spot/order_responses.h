@@ -8,7 +8,6 @@
 
 namespace lockstep {
 
-// How responses are formatted for this client.
 struct ResponseStyle {
   const ReferenceData& reference;
   bool microseconds = false;

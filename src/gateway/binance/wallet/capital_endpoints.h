@@ -25,13 +25,13 @@ class CapitalEndpoints : public EndpointGroup {
         loop_(loop),
         is_witnessed_(std::move(is_witnessed)) {}
 
-  // The first request on a network assigns the address. Each response waits for the second site,
-  // and for the connector that holds the AddressLease.
+  // The first request on a network assigns the address. Each response waits until the second site
+  // has the assignment, and the custody connector that holds the AddressLease has seen it.
   void ShowDepositAddress(const ApiCall& original, ParameterReader& reader);
   void Withdraw(const ApiCall& call, ParameterReader& reader);
   void Cancel(const ApiCall& call, ParameterReader& reader);
   void Allowlist(const ApiCall& call, ParameterReader& reader);
-  // Only a login may add an address, so a stolen API key can pay nobody new.
+  // Adding an address needs a login token, so a stolen API key cannot withdraw to a new address.
   void ChangeAllowlist(const ApiCall& call, ParameterReader& reader, bool is_removal);
 
  private:

@@ -25,7 +25,8 @@ class SubAccountEndpoints : public EndpointGroup {
   void List(const ApiCall& call, ParameterReader& reader);
   void Transfer(const ApiCall& call, ParameterReader& reader);
   void Transfers(const ApiCall& call, ParameterReader& reader);
-  // Reads a transfer. If it is valid and new, calls `run` with the call on the paying account's behalf.
+  // Reads a transfer. If it is valid and no duplicate, calls `run` with a copy of `call` whose
+  // identity is the paying account.
   void AsPayer(const ApiCall& call, ParameterReader& reader,
                const std::function<void(const ApiCall&, const Request&)>& run);
 

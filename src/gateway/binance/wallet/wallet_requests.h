@@ -25,7 +25,7 @@ namespace lockstep {
 // Returns the response to a rejected command, and nullopt if the command succeeded.
 [[nodiscard]] std::optional<ApiResponse> WalletRejection(const CommandOutcome& outcome);
 
-// Returns whether the asset has the ISO 4217 code of a currency that Binance's clients treat as fiat.
+// Whether the asset has the ISO 4217 code of a currency that Binance's clients treat as fiat.
 [[nodiscard]] bool IsFiat(const AssetInfo& asset);
 
 // Returns an asset without a name after an error.

@@ -104,7 +104,7 @@ class StandardTags {
   std::array<bool, kEnd> has_{};
 };
 
-// The other functions are about the standard dialect.
+// The functions below concern only the standard dialect.
 
 // The tags that lockstep-fix44.xml lists for the type, with header and trailer; null without a body.
 [[nodiscard]] const StandardTags* CoreTagsOf(MsgType type);

@@ -16,8 +16,8 @@ namespace lockstep::fix {
   return symbol.perpetual ? "FUT" : "FOR";
 }
 
-// Names the first tag that is false of the symbol. Empty if there is none. A null `symbol` stands
-// for all symbols; any description would then be a filter, which the exchange does not apply.
+// Names the first tag that contradicts the symbol; empty if none does. A null `symbol` means all
+// symbols. A tag that would then act as a filter is refused, because the exchange applies none.
 [[nodiscard]] std::string WhyOtherInstrument(const Fields& fields, const SymbolInfo* symbol);
 
 }  // namespace lockstep::fix

@@ -1,6 +1,6 @@
 // Checks a message against its dialect's dictionary in schema/fix: known and required tags,
-// repeats, the order of header, body and trailer, formats, values and group counts. The session checks the values of
-// BeginString, the CompIDs, MsgSeqNum and SendingTime, and whether it serves the type.
+// repeats, the order of header, body and trailer, formats, values and group counts. The session
+// checks BeginString, the CompIDs, MsgSeqNum, SendingTime and whether it serves the type.
 //
 // Threads: any. Nothing allocates.
 #pragma once

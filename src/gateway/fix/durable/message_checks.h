@@ -18,7 +18,7 @@ namespace lockstep::fix {
 // FIX engines resend whatever was sent during an outage, and old prices must not trade.
 inline constexpr std::int64_t kMaxOrderDelayNs = 5 * kNsPerSecond;
 
-// Finds a wrong CompID or time, which gets a Reject and a Logout. Ignores a missing or malformed one.
+// Finds a wrong CompID or time, which gets a Reject and a Logout. Skips missing or malformed ones.
 [[nodiscard]] std::optional<Violation> FindFatalViolation(const Message& message,
                                                           const Logon& logon,
                                                           const Services& services);
@@ -26,7 +26,7 @@ inline constexpr std::int64_t kMaxOrderDelayNs = 5 * kNsPerSecond;
 // Finds a violation that gets only a Reject: those of Validate, and those that no dictionary states.
 [[nodiscard]] std::optional<Violation> FindViolation(const Message& message);
 
-// Whether a resend and `waited_ns` behind a gap have together delayed a valid message too long.
+// Whether a valid message's resend delay plus `waited_ns` behind a gap exceeds kMaxOrderDelayNs.
 [[nodiscard]] bool IsStale(const Message& message, std::int64_t waited_ns);
 
 // Reads a sequence number. Returns 0 if the field is missing, malformed or negative.

@@ -1,8 +1,8 @@
 // Submits the step of each order request. Three requests hold up the session's later input:
 // - An OrderStatusRequest asks the engine first, and history if the order is not open. In that
 //   order, a fill between the two cannot make the status wrong.
-// - A new order or a replace with PossResend waits for the session's earlier steps and for history. It is
-//   ignored if its ClOrdID belongs to an order of the symbol, or was recently refused.
+// - A new order or a replace with PossResend waits for the session's earlier steps and for history.
+//   It is ignored if its ClOrdID belongs to an order of the symbol, or was recently refused.
 // - An OrderMassStatusRequest waits for its reports, whose count then delays the next such request.
 //
 // Cost: only a history lookup allocates.
@@ -28,7 +28,7 @@ namespace lockstep::fix {
 
 class OrderIntake {
  public:
-  // A refusal has no index, so a PossResend searches this many of the session's last messages.
+  // History has no index of refusals, so a PossResend searches this many of the last messages.
   static constexpr std::uint64_t kRefusalsSearched = 1'000;
   // A request is refused after waiting this long for history, because cancels wait behind it.
   static constexpr std::int64_t kMaxLookupNs = 10 * kNsPerSecond;
@@ -40,7 +40,7 @@ class OrderIntake {
 
   // Whether the session may handle its next message, which has this type.
   [[nodiscard]] bool Admits(MsgType type) const;
-  // Requires a valid order request that is admitted. Exactly one step counts `number`.
+  // Requires a valid order request that Admits allows. Exactly one step consumes `number`.
   void Take(const Message& request, std::uint64_t number, bool is_stale);
 
   // Takes each SessionEvent of the session's stream.
@@ -58,7 +58,7 @@ class OrderIntake {
   void FindEarlierOrder(const SessionWindowQuery& recent);
   void FindRefusal(const SessionWindowQuery& recent);
 
-  // The three ends of a lookup.
+  // A history lookup ends in one of these: the request is submitted, skipped or rejected.
   void Proceed();
   void Ignore();
   void GiveUp();

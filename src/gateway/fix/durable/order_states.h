@@ -28,7 +28,7 @@ namespace lockstep::fix {
 
 class OrderStates {
  public:
-  // Later reports wait behind a read. After this time, its states count as unavailable.
+  // Later reports wait behind a history read. After this time, its order states are unavailable.
   static constexpr std::int64_t kMaxReadNs = 5 * kNsPerSecond;
   static constexpr std::size_t kMaxStatesPerRead = 256;
 
@@ -37,12 +37,12 @@ class OrderStates {
   // Takes each live ExecutionReport, when it is written.
   void OnReport(std::span<const std::byte> event);
 
-  // Takes any event. If its message needs a state that is not known, returns true and adds the
-  // event to the next Read.
+  // Call with any event. Returns true if its message needs an order state that is not known yet,
+  // and adds the event to the next Read.
   bool Lacks(std::span<const std::byte> event, bool is_live);
-  // Learns at least the first of the lacking states, then calls `done`.
+  // Reads at least the first of the missing states from history, then calls `done`.
   void Read(std::function<void()> done);
-  // Requires that the event lacks nothing.
+  // Requires that Lacks is false for the event.
   [[nodiscard]] OrderState Take(const SessionEvent& event);
 
   void OnTick();

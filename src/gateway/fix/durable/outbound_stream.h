@@ -76,7 +76,7 @@ class OutboundStream {
   void FinishResend();
   void FailResend(const Status& status);
 
-  // Each of these uses up next_. `original_ns` is 0 for a live message.
+  // Each of these consumes the sequence number next_. `original_ns` is 0 for a live message.
   void WriteAccountEvent(std::span<const std::byte> event, std::int64_t original_ns);
   void WriteSessionEvent(const SessionEvent& event, std::int64_t original_ns);
   void FinishMessage(bool has_body, std::int64_t original_ns, std::uint64_t sub_account = 0);

@@ -1,4 +1,4 @@
-// Brings the result of one history read back to the loop, unless its reader has lost interest.
+// Brings the result of one history read back to the loop, unless the read has been cancelled.
 //
 // Threads: the loop thread; any thread may call a handler.
 #pragma once

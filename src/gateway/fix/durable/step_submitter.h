@@ -82,8 +82,8 @@ class StepSubmitter {
   CommandCopies<SentStep> sent_;       // from the oldest unanswered step that may wait
   std::optional<FundsWait> wait_;      // of the first step of sent_, or else of backlog_
   std::int64_t taken_back_stamp_ = 0;  // of the last step that returned to the backlog
-  // The max size of sent_. It starts again at 1 after a shortfall, so that a run of orders without
-  // funds is not written once for each of them.
+  // The max size of sent_. It restarts at 1 after a shortfall. Otherwise, in a series of orders
+  // without funds, each shortfall would write all later orders again.
   std::size_t window_ = UINT32_MAX;
 };
 

@@ -24,7 +24,6 @@ inline constexpr char kMarkEntry = '6';  // the standard's settlement price
 
 enum class UpdateAction : char { kNew = '0', kChange = '1', kDelete = '2' };
 
-// The part of a book that a client has requested.
 struct BookScope {
   static constexpr std::size_t kAllLevels = SIZE_MAX;
 

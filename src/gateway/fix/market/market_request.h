@@ -40,7 +40,7 @@ struct MarketRefusal {
   std::string text;
 };
 
-// Each of the symbols is wanted on each of the terms.
+// The client wants one subscription for each combination of a symbol and an element of `terms`.
 struct MarketRequest {
   std::vector<const SymbolInfo*> symbols;
   std::vector<ViewTerms> terms;

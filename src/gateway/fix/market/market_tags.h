@@ -1,4 +1,4 @@
-// Refuses a market request of the standard dialect for an unsupported tag, or a false one.
+// Refuses a standard market request for a tag that is unsupported, or contradicts the symbol.
 #pragma once
 
 #include "gateway/fix/codec/message.h"

@@ -88,7 +88,7 @@ class MarketView {
   }
 
  protected:
-  // Takes the present book as what the subscribers know.
+  // Discards the collected changes, because the subscribers now have the current book.
   virtual void ForgetChanges() {}
 
   void SendLevels(std::span<const LevelEntry> entries);

@@ -52,7 +52,7 @@ class Connection final : public TcpConnection, private Transport {
     kActive,
     kEnding,   // input is discarded, and the session sends its last messages
     kClosing,  // new output is discarded too
-    kClosed,   // the session knows it
+    kClosed,   // the session has had OnClosed
   };
   // The most that one read adds to an incomplete message before other connections are served.
   static constexpr std::size_t kReadBytes = std::size_t{16} << 10U;
@@ -74,7 +74,7 @@ class Connection final : public TcpConnection, private Transport {
   void OnLogon(const Message& message);
   // Follows a verified Logon, once the customer's share admits it.
   [[nodiscard]] Intake OpenSession();
-  // Returns false if the Logon may be a replay.
+  // Records the Logon's signature as used. Returns false if the Logon may be a replay.
   bool UseUpSignature(const Message& logon);
   void OnUnreadable(Framing framing);
   void Refuse(const LogonRefusal& refusal);

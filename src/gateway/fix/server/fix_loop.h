@@ -63,7 +63,7 @@ class Loop {
   // ---- any thread ----
 
   void Serve(AcceptedSocket accepted, Port port);
-  // Ends the sessions of the order port, then calls `done` on the loop.
+  // Ends the order port's sessions (see order_port_gate.h), then calls `done` on the loop.
   void EndTenure(std::function<void()> done);
   void SetStorageFailed(bool has_failed);
   [[nodiscard]] IoThread& thread() { return thread_; }
@@ -73,7 +73,7 @@ class Loop {
   [[nodiscard]] std::unique_ptr<Session> MakeSession(const SessionContext& context);
   // Calls the connection's HandleInput after the next events, or after a millisecond.
   void RetryLater(Connection& connection);
-  // Shortens that wait.
+  // Retries the waiting connections as soon as the loop is free, without RetryLater's delay.
   void RetrySoon();
 
   [[nodiscard]] Services& services() { return services_; }

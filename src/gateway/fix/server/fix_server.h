@@ -62,7 +62,7 @@ class Server {
   [[nodiscard]] Result<std::uint16_t> Listen(Port port, const std::string& host,
                                              std::uint16_t number);
 
-  // A storage failure ends the tenure, like the loss of leadership.
+  // A storage failure closes the order port and ends its sessions, like the loss of leadership.
   void SetStorageFailed(bool has_failed);
 
   // Closes the ports and ends all sessions.
@@ -89,7 +89,8 @@ class Server {
   std::unique_ptr<OrderPortGate> gate_;
   std::unique_ptr<Listener> order_listener_;
   std::unique_ptr<Listener> market_listener_;
-  // Each port has its own turn, because a client that opens both would always get the same loops.
+  // Each port has its own round-robin counter. With one, a client that opens both ports would
+  // always get the same loops.
   std::uint64_t order_connections_ = 0;
   std::uint64_t market_connections_ = 0;
   std::vector<std::future<void>> drained_;

@@ -11,7 +11,6 @@
 
 namespace lockstep::fix {
 
-// Why a Logon did not open a session.
 enum class LogonFailure : std::uint8_t {
   kMalformed,
   kCredentials,

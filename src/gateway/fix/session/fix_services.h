@@ -71,7 +71,8 @@ struct Services final : NodeParts, EventObserver {
   }
   // Counts a command that the ring has taken or refused, and returns `is_written`.
   bool CountWrite(bool is_written);
-  // If true, refuse the command. It could wait for a day, with the session's cancels behind it.
+  // Whether the customer has used up its share of a low disk, or its free commands. If so, refuse
+  // the command: it could wait for a day, and hold up the session's cancels.
   [[nodiscard]] bool LacksDiskRoom(AccountId account, std::span<const std::byte> command) const;
 
   // The log position that history must reach before a read includes all that a client has seen.

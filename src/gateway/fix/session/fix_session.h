@@ -53,7 +53,6 @@ enum class Intake : std::uint8_t {
   kNotNow,
 };
 
-// Why the server ends a session.
 enum class EndCause : std::uint8_t {
   // Order port only: the node has lost its leadership or its storage. The session must submit
   // nothing more.
@@ -93,7 +92,7 @@ class Session : public EgressSession {
 
   // Called every kGatewayTick, also after OnClosed.
   virtual void OnTick() = 0;
-  // The output has become empty. Called only after OutputBuffer::RequestDrained, once a request.
+  // The output has become empty. Called once for each OutputBuffer::RequestDrained.
   virtual void OnDrained() {}
 
   // No more messages follow. The session calls Transport::Close, now or once it has sent what it
@@ -102,8 +101,8 @@ class Session : public EgressSession {
   virtual void End(EndCause cause) = 0;
   // Nothing more is read or sent, whichever side has closed. Called once. Events still arrive.
   virtual void OnClosed() = 0;
-  // After OnClosed: whether the session has nothing left to submit or await. Once its tenure has
-  // ended, a closed session is destroyed in any case.
+  // After OnClosed: whether the session has nothing left to submit or await. After kTenureEnded, a
+  // closed session is destroyed in any case.
   [[nodiscard]] virtual bool IsSettled() const { return true; }
 };
 

@@ -46,15 +46,15 @@ struct Logon {
 
   // ---- from the key ----
   AccountId account = AccountId();
-  bool only_cancels = false;  // while the key is stale
+  bool only_cancels = false;  // while the key is stale: the Auth service is down
 
   [[nodiscard]] bool IsDurable() const {
     return port == Port::kOrder && dialect == Dialect::kStandard;
   }
 };
 
-// When the client of a durable session gets a Logout with the reason. QuickFIX counts any Logout as
-// the message that it has expected, so a client that continues its numbers would skip a report.
+// When a refused Logon of a durable session gets a Logout with the reason. QuickFIX counts any
+// Logout as the next expected message, so a client that keeps its numbers would skip a report.
 enum class Explain : std::uint8_t {
   kOnResetFlag,  // the standard disconnects a stranger or a duplicate without a message
   kOnNumberOne,  // also if the Logon resets the numbers without the flag

@@ -15,7 +15,7 @@
 
 namespace lockstep::fix {
 
-// The first of the three ids that finds an order decides.
+// The lookup tries order_id, client_id and first_id in this order, and takes the first match.
 struct OrderName {
   // Requires the note of a cancel, a replace or a status request.
   OrderName(AccountId owner, const RequestNote& note);

@@ -1,6 +1,4 @@
-// Writes the standard dialect's ExecutionReport (8), OrderCancelReject (9) and
-// OrderMassCancelReport (r). A body depends only on its event and on the order's state at that
-// event, so a resend repeats it.
+// Writes the standard ExecutionReport (8), OrderCancelReject (9) and OrderMassCancelReport (r).
 //
 // Each function calls Begin and writes the body; the caller calls Finish.
 // Cost: no allocation.

@@ -37,7 +37,7 @@ struct RequestContext {
   RequestChains* chains = nullptr;         // the session's; a cancel or a replace is added to them
 };
 
-// The parts of a SessionStep. They always fit into one.
+// The parts of a SessionStep. They always fit into one step.
 struct OrderStep {
   [[nodiscard]] StepKind kind() const {
     return payload_size != 0 ? StepKind::EXECUTE : StepKind::SEND;

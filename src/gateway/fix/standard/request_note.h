@@ -38,7 +38,7 @@ enum class RefusalCode : std::uint8_t {
   kOther = 99,
 };
 
-// What finds the order of a cancel, a replace or a status request in history.
+// The ids with which history finds the order of a cancel, a replace or a status request.
 struct RequestTarget {
   std::uint32_t symbol = 0;       // 0: this cluster has never had the symbol
   bool may_be_elsewhere = false;  // the order may be open where this request cannot see it
@@ -61,7 +61,7 @@ struct RequestNote {
   RequestTarget target{};
 };
 
-// Returns the size. If `out`, of 32 to 254 bytes, is too short, cuts the text and drops other strings.
+// Returns the size. `out` has 32 to 254 bytes; if too few, cuts the text and drops other strings.
 std::size_t EncodeRequestNote(const RequestNote& note, std::span<std::byte> out);
 
 // The strings point into `bytes`. Returns nothing for a note of another type, or a damaged one.
