@@ -99,9 +99,9 @@ struct ClientOptions {
   // are not resent: call Positions after a lost connection. Null: no events.
   std::function<void(const HoldingEvent&)> on_holding;
 
-  // Applies on every cluster that the client meets, and needs the TRADE permission. A failover and a
-  // symbol's migration cancel the orders too: see Execution::cancel_reason. Later orders are
-  // protected again, with no further step.
+  // Applies on every cluster that the client connects to, and needs the TRADE permission. A
+  // failover or a symbol's migration also cancels the orders: see Execution::cancel_reason. Orders
+  // placed afterwards are protected automatically.
   CancelOnDisconnectScope cancel_on_disconnect = CancelOnDisconnectScope::kNone;
 
   // The UDP feeds of all clusters. SubscribeOrderBook then reads its updates from them, and falls
@@ -176,7 +176,7 @@ class Client {
 
   // A dead man's switch: cancels all open orders of the account, on all symbols, after `countdown`.
   // Call it again before each countdown expires; 0 turns it off. The call fails if any cluster does
-  // not confirm, but the countdown still runs on the other clusters. A cluster that the client meets
+  // not confirm, but the countdown still runs on the other clusters. A cluster that is discovered
   // later gets the remaining time before its first order.
   OrderResponse CancelAllAfter(std::chrono::milliseconds countdown);
 

@@ -21,7 +21,7 @@ namespace lockstep::engine {
 
 // A call that fails changes nothing.
 struct [[nodiscard]] Result {
-  std::string_view error;      // such as "INSUFFICIENT_BALANCE"; empty: done. Always valid
+  std::string_view error;      // such as "INSUFFICIENT_BALANCE"; empty: success. Never dangles
   std::uint64_t order_id = 0;  // from Place; unique within its market
 
   [[nodiscard]] bool ok() const { return error.empty(); }
@@ -29,14 +29,14 @@ struct [[nodiscard]] Result {
 
 enum class Wallets : std::uint8_t {
   kInside,  // the engine keeps balances, and refuses an order that lacks funds
-  // You keep them, and book each Trade. Every account may trade without CreateAccount. Deposit and
-  // Withdraw get the error NO_BALANCES.
+  // Your program keeps the balances, and books each Trade. Every account may trade without
+  // CreateAccount. Deposit and Withdraw get the error NO_BALANCES.
   kOutside,
 };
 
-// The most that an engine holds. Memory is used only as needed. 0 leaves a value unchanged.
+// An engine's limits, with their defaults. Memory is used only as needed. 0 keeps a limit.
 struct Capacity {
-  std::uint32_t accounts = 0;         // 262,144 at first
+  std::uint32_t accounts = 0;         // 262,144
   std::uint32_t assets = 0;           // 64; at most 16,384
   std::uint32_t markets = 0;          // 256; at most 16,384
   std::uint32_t orders = 0;           // 2,097,152 open ones
@@ -59,8 +59,8 @@ struct Market {
   // Millionths of what a side receives. Negative: a rebate, which comes out of the other side's fee.
   std::int32_t maker_fee_ppm = 0;
   std::int32_t taker_fee_ppm = 0;
-  std::int64_t tick = 1;  // prices are multiples of it
-  std::int64_t step = 1;  // so are quantities of this
+  std::int64_t tick = 1;  // every price must be a multiple of this
+  std::int64_t step = 1;  // every quantity must be a multiple of this
 };
 
 enum class Side : std::uint8_t { kBuy = 1, kSell = 2 };
@@ -87,7 +87,7 @@ enum class SelfTradePrevention : std::uint8_t {
   kDecrement
 };
 
-// The tag lets programs that were compiled with release 0.4's shorter Order keep their Place.
+// The ABI tag keeps Place working for programs compiled with the shorter Order of release 0.4.
 struct [[gnu::abi_tag("v2")]] Order {
   std::uint64_t account = 0;
   std::uint32_t market = 0;
@@ -101,17 +101,17 @@ struct [[gnu::abi_tag("v2")]] Order {
   std::uint64_t client_id = 0;
   std::int64_t stop_price = 0;
   std::int64_t display_quantity = 0;  // an iceberg shows this much at a time, in at most 100 parts
-  std::int64_t quote_amount = 0;      // a kMarket without a quantity spends or takes in this much
+  std::int64_t quote_amount = 0;      // what a kMarket order without a quantity spends or receives
 };
 
 enum class Action : std::uint8_t { kPlace, kCancel, kReplace, kReduce };
 
-// What the Engine's method of that name does. The last three actions read only the order's account,
-// market, client id, price and quantity.
+// A call of Place, Cancel, Replace or Reduce, as a value. The last three read only the order's
+// account, market, client id, price and quantity.
 struct Command {
   Action action = Action::kPlace;
   Order order = {};
-  std::uint64_t order_id = 0;  // of the order to change; 0: its client id names it
+  std::uint64_t order_id = 0;  // the order to change; 0: order.client_id identifies it
 };
 
 struct OrderRef {
@@ -142,7 +142,7 @@ struct OrderUpdate {
   std::uint64_t client_id = 0;
   OrderType type = OrderType::kLimit;
   std::int64_t stop_price = 0;
-  std::int64_t triggered_ns = 0;  // when a stop order has stopped waiting; until then 0
+  std::int64_t triggered_ns = 0;  // when a stop order was triggered; until then 0
   std::int64_t display_quantity = 0;
 };
 
@@ -162,7 +162,7 @@ struct Trade {
   Side taker_side;
   Party buyer;
   Party seller;
-  // The asset that this side receives. For a rebate, the asset that it pays.
+  // A fee is in the asset that the side receives, and a rebate in the asset that it pays.
   std::uint32_t buyer_fee_asset = 0;
   std::uint32_t seller_fee_asset = 0;
   std::uint64_t buyer_client_id = 0;
@@ -170,7 +170,7 @@ struct Trade {
 };
 
 // Receives a call's events in order, after the whole call has taken effect and before it returns.
-// A method may read the engine; a change gets the error CALLED_FROM_LISTENER.
+// A listener may read the engine; a call that would change it gets the error CALLED_FROM_LISTENER.
 // If a method throws, the call still delivers all other events, and then throws the first exception.
 class Listener {
  public:
@@ -216,8 +216,8 @@ class Engine {
   // Sets a smaller total quantity. The order keeps its priority.
   Result Reduce(const OrderRef& order, std::int64_t quantity);
   Result Execute(const Command& command);
-  // The same as one call for each command, but faster on a large book. The listener hears of up to 32
-  // commands at a time. Fails only if `results` is shorter than `commands` (TOO_FEW_RESULTS).
+  // Like Execute for each command, but faster on a large book. Events arrive for up to 32 commands
+  // at a time. Fails only if `results` is shorter than `commands` (TOO_FEW_RESULTS).
   Result ExecuteAll(std::span<const Command> commands, std::span<Result> results);
 
   // The best prices first. An unknown market, account or asset reads as empty.

@@ -17,7 +17,7 @@
 
 namespace lockstep::sdk::events {
 
-// The events up to StateEnd describe the cluster's whole state, and replace what a reader knew of it.
+// The events from here to StateEnd are the cluster's whole state; they replace the reader's copy.
 struct StateBegin {};
 struct StateEnd {};
 
@@ -52,7 +52,7 @@ enum class OrderChange : std::uint8_t {
   kReplaced = 4,
   kExpired = 5,
   kTradePrevention = 6,
-  kStatus = 7,  // no change: an open order in a state, or one that has migrated here
+  kStatus = 7,  // no change: an open order after StateBegin, or one that has migrated here
 };
 
 // An order after a change. Its symbol and order_id identify it on all clusters.
@@ -60,7 +60,7 @@ struct Order {
   std::uint64_t account = 0;
   std::uint64_t customer = 0;  // the main account of the account's owner
   std::uint64_t order_id = 0;
-  std::uint64_t version = 0;  // of two events of one order, the later has no lower version
+  std::uint64_t version = 0;  // never decreases from one event of the order to the next
   std::uint64_t list_id = 0;  // 0: not in an order list
   std::int64_t created_ns = 0;
   Decimal price;  // 0: none
@@ -127,7 +127,7 @@ struct Position {
   HoldingSide side = HoldingSide::kBoth;
   bool is_isolated = false;
   std::string symbol;
-  std::string change;  // such as TRADE, FUNDING or DELEVERAGING; NONE in a state
+  std::string change;  // such as TRADE, FUNDING or DELEVERAGING; NONE within a whole state
 };
 
 // A step of a deposit, a withdrawal or a transfer between sub-accounts.
@@ -185,7 +185,7 @@ struct Timeline {
 
 // Ends a page. A Reader returns it as Page::end.
 struct Cursor {
-  bool is_complete = false;   // the page does not end within a state or a log entry
+  bool is_complete = false;   // the page does not end inside a whole state or a log entry
   bool is_caught_up = false;  // the node has no later event
   std::string cursor;
   std::string cluster;
@@ -203,7 +203,8 @@ enum class PageOutcome : std::uint8_t {
   kDone,
   kUnavailable,  // no node has responded in time; call Next again
   kRefused,      // the key or the cursor is invalid
-  // The next two offer a cursor that begins with a state. The reader stays where it is until Seek.
+  // With the next two, Page::end has a cursor that begins with the whole state. The reader does not
+  // move until you pass that cursor to Seek.
   kTooOld,  // no node has the events after the cursor any more
   kForked,  // the cluster has lost the events after Page::position
 };

@@ -50,8 +50,8 @@ namespace lockstep {
                             [](char a, char b) { return LowerCase(a) == LowerCase(b); });
 }
 
-// Searches 16 bytes at a time.
-// `matches` gets a vector of unsigned bytes, and returns comparisons that are joined by & and |.
+// Whether any byte of `text` matches; tests 16 bytes at a time. `matches` gets a vector of unsigned
+// bytes, and must join its comparisons with & and |.
 template <class Matches>
 [[nodiscard]] bool HasByte(std::string_view text, const Matches& matches) {
   using ByteLanes [[gnu::vector_size(16)]] = std::uint8_t;

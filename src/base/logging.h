@@ -36,7 +36,7 @@ inline void LogFormatted(LogLevel level, std::string_view component, fmt::string
   WriteLog(level, component, message, kind == "{}" ? std::string_view() : kind);
 }
 
-// fmt 9 has only the conversion, and fmt 12 deprecates it.
+// Returns the format string. fmt 9 has only an implicit conversion, which fmt 12 deprecates.
 template <class Format>
 fmt::string_view TextOfFormat(const Format& format) {
   if constexpr (requires { format.get(); }) {

@@ -39,7 +39,7 @@ class AddressList {
                     ? nullptr
                     : std::make_unique<const std::vector<AddressRange>>(std::move(ranges))) {}
 
-  // `address` is numeric, without a port. Only an empty list admits any other text.
+  // `address` is numeric, without a port. Any other text is refused, unless the list is empty.
   [[nodiscard]] bool Admits(std::string_view address) const;
   [[nodiscard]] std::span<const AddressRange> ranges() const {
     return ranges_ == nullptr ? std::span<const AddressRange>() : *ranges_;

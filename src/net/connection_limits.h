@@ -44,8 +44,8 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
     [[nodiscard]] bool granted() const { return limits_ != nullptr; }
     // The limit that prevented the slot from being granted.
     [[nodiscard]] Limit reached() const { return reached_; }
-    // Lets a full port that evicts shut this socket down, to admit a new connection. The slot must
-    // be released before the socket is closed.
+    // Allows a full port to shut this socket down to admit a new connection
+    // (ListenerOptions::evicts). The slot must be released before the socket is closed.
     void AllowEviction(int socket);
     void ForbidEviction();
     void Release() {

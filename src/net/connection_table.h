@@ -33,8 +33,8 @@ class ConnectionTable {
   void Add(const std::shared_ptr<TcpConnection>& connection);
   void Remove(TcpConnection& connection);
   void CloseConnections();
-  // Closes connections until their backlogs, apart from the largest, fit into `max_bytes`. The address
-  // with the most bytes goes first. Returns the number of closed connections.
+  // Closes connections until their unsent output, excluding the largest backlog, fits `max_bytes`.
+  // Begins with the client address that has the most. Returns the number of closed connections.
   // Cost: visits every connection.
   std::size_t ShedBacklog(std::size_t max_bytes);
   void SetDeadline(std::size_t index, std::int64_t monotonic_ns) {
@@ -60,7 +60,7 @@ class ConnectionTable {
   const Clock& clock_;
   const TrafficCounters traffic_;
   std::vector<std::shared_ptr<TcpConnection>> connections_;  // each stores its own index
-  // By the same index, so that the timer need not read 100,000 connections from memory.
+  // Parallel to connections_, so that the timer need not read 100,000 connections from memory.
   std::vector<std::int64_t> deadlines_ns_;
   std::vector<char> scratch_;
 };

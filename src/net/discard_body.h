@@ -17,7 +17,7 @@ inline void DiscardBody(std::string body) {
   try {
     std::thread([owned = std::move(body)] {}).detach();
   } catch (const std::system_error&) {
-    return;  // without a thread, the caller has paid for it
+    return;  // no thread could start, so the body was freed on the caller's thread
   }
 }
 

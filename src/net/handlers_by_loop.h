@@ -33,8 +33,8 @@ class WebSocketHandlersByLoop final : public WebSocketHandler {
   explicit WebSocketHandlersByLoop(std::vector<WebSocketHandler*> handlers)
       : handlers_(std::move(handlers)) {}
 
-  // If these handlers belong to stream loops, the trading loop that read the request may have no
-  // matching one. Any handler can make this decision.
+  // `request.loop()` is a trading loop, and these handlers may belong to fewer stream loops. Any
+  // handler can decide on a refusal, so the index wraps around.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override {
     return handlers_[request.loop() % handlers_.size()]->Refuse(request);
   }

@@ -13,7 +13,6 @@
 
 namespace lockstep {
 
-// HTTP status codes.
 inline constexpr unsigned kHttpSwitchingProtocols = 101;
 inline constexpr unsigned kHttpOk = 200;
 inline constexpr unsigned kHttpNoContent = 204;

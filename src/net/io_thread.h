@@ -1,10 +1,10 @@
 // An event loop on its own thread, for sockets, timers and ring wakers.
 //
-// Each iteration polls once for all ready sockets, reads the rings, calls the sockets' handlers, and
-// runs posted work and due timers. A descriptor is registered once, edge-triggered, and needs no further
-// epoll_ctl call until it is closed. A ring's waker is signalled only while the loop sleeps.
-// A long iteration returns to the rings between any two handlers. Deferred work runs last, and only
-// for a slice of each iteration.
+// Each iteration polls once for all ready sockets, reads the rings, calls the sockets' handlers,
+// and runs posted work and due timers. A long iteration reads the rings again between handlers.
+// Deferred work runs last, and only for a slice of each iteration. A descriptor is registered once,
+// edge-triggered, and needs no further epoll_ctl call until it is closed. A ring's waker is
+// signalled only while the loop sleeps.
 //
 // Lifetime: Stop or the destructor ends the loop and discards the work that has not run.
 // Threads: any thread may call Post. Call the other methods on the loop, or before Start.
@@ -66,8 +66,8 @@ class IoThread {
   void Remove(int descriptor, const ReadyHandler& handler);
 
   void Post(std::function<void()> work);
-  // Queues the next turn of a long job. Jobs take turns in order, and however many there are, a socket
-  // that becomes ready waits only for the current slice.
+  // Queues the next step of a long job. Jobs run in order, for one time slice in each iteration, so
+  // a ready socket waits for at most one slice, however many jobs there are.
   void Defer(std::function<void()> work) { deferred_.push_back(std::move(work)); }
 
   // Runs `work` once, when the loop next has nothing ready, or after kMaxIdleDelayNs at the latest.
@@ -100,13 +100,12 @@ class IoThread {
   };
   static constexpr std::size_t kMaxEventsPerPoll = 256;
   static constexpr std::int64_t kMaxIdleDelayNs = 300'000;
-  // The rings get four times the time of other work, because requests cause their events.
+  // A ring gets up to 2 ms after each 0.5 ms of other work, because requests cause its events.
   static constexpr std::int64_t kRingIntervalNs = 500'000;
   static constexpr std::int64_t kMaxCatchUpNs = 2'000'000;
 
   [[nodiscard]] bool HasWork() const;
   void WatchWaker(const Waker& waker);
-  // Fills events_ with the descriptors that are ready.
   void Poll(int timeout_ms);
   // Sleeps until something is ready, a timer is due, or there is other work.
   void Sleep();

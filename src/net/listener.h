@@ -81,7 +81,7 @@ class Listener final : private ReadyHandler {
   [[nodiscard]] Status ListenError() const;
   void StartAccepting();
   void OnReady(Readiness) override { AcceptPending(); }
-  // With `is_last`, the batch does not end early for the sake of other sockets.
+  // Accepts one batch. With `is_last`, it ignores the time limit that protects other sockets.
   void AcceptPending(bool is_last = false);
   void OnAccepted(FileDescriptor socket, std::string peer_address);
 

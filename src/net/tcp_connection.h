@@ -33,7 +33,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   virtual void OnDeadline(std::int64_t now_ns) = 0;
   // Called after the loop has stopped. Closes the connection and runs any deferred cleanup now.
   virtual void CloseOnShutdown() { Close(); }
-  // The memory of waiting output that ConnectionTable::ShedBacklog counts.
+  // The bytes of unsent output, as ConnectionTable::ShedBacklog counts them.
   [[nodiscard]] virtual std::size_t BacklogBytes() const { return 0; }
   // Closes the connection immediately. Idempotent.
   void Close();
@@ -81,7 +81,6 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   [[nodiscard]] ConnectionTable& table() const { return table_; }
   [[nodiscard]] const std::string& peer() const { return peer_address_; }
   [[nodiscard]] TlsSession* tls() const { return tls_.get(); }
-  // Advances the TLS handshake.
   [[nodiscard]] TlsSession::Progress ContinueHandshake();
 
  private:

@@ -33,7 +33,7 @@ struct TlsHandshakerOptions {
   // Builds the response to a peer that sends plaintext HTTP; runs on the handshake thread. If null,
   // such a peer is simply disconnected.
   std::function<std::string()> plaintext_response = nullptr;
-  bool sends_session_ticket = true;  // with which a client can resume the session
+  bool sends_session_ticket = true;  // lets a client resume its TLS session
 };
 
 class TlsHandshaker {

@@ -97,7 +97,7 @@ class WebSocketChannel {
   // Like Send, for the last message of this iteration: writes immediately if the queue is empty.
   virtual void SendNow(WebSocketText message) { Send(std::move(message)); }
   // Like Send, but the write may wait for more messages until `write_ns` on the system's monotonic
-  // clock. Messages keep their order: one that must leave earlier takes the waiting ones along.
+  // clock. Messages keep their order: an earlier write also sends the waiting messages.
   virtual void SendBy(WebSocketText message, std::int64_t /*write_ns*/) {
     Send(std::move(message));
   }

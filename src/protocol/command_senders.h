@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-// Narrows the row's senders for the three commands that do several things. Requires a checked shape.
+// Who may send this command. For three commands, that depends on a field. Requires a checked shape.
 [[nodiscard]] inline Senders SendersOf(std::span<const std::byte> command) {
   const std::uint16_t template_id = ReadMessageHeader(command).template_id;
   std::uint32_t allowed = UINT32_MAX;
@@ -50,7 +50,7 @@ namespace lockstep {
   return (SendersOf(command).operators & permissions) != 0;
 }
 
-// For what a session will cause later, such as the CancelAll of a cancel on disconnect.
+// Checks commands that a session will cause later, such as the CancelAll of a cancel on disconnect.
 template <class... Commands>
 [[nodiscard]] constexpr bool CustomerMaySendAll(std::uint32_t permissions) {
   return (((RowOf(Commands::sbeTemplateId()).senders.customer & permissions) != 0) && ...);

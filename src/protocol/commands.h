@@ -98,11 +98,12 @@ struct Senders {
   std::uint32_t operators;  // roles, for any account
 };
 
-// What a command is to the binary protocol.
+// Whether the binary protocol has a message for the command, and for whom.
 enum class OnBinaryPort : std::uint8_t { kNoMessage, kCustomerMessage, kAdminMessage };
 
-// Whether a leader that may be cut off holds the command until it has asked its standby
-// (sequencer/aeron/ingress_gate.h). Ticks, prices and cancels on disconnect go on at such a site.
+// Whether a leader whose site may be cut off delays the command until it has asked its standby
+// about a promotion (sequencer/aeron/ingress_gate.h). Ticks, prices and cancels on disconnect pass.
+// kAsItsPayload: a SessionStep is treated like the command that it carries.
 enum class AtFence : std::uint8_t { kPasses, kHeld, kAsItsPayload };
 
 struct CommandRow {
@@ -124,10 +125,10 @@ struct CommandRow {
   MessageShape shape;
   std::uint32_t first_rules;  // the first rules number that knows the command
   CommandFamily family;
-  Senders senders;  // of any form of the command
+  Senders senders;  // the widest set; SendersOf narrows it
   OnBinaryPort on_binary_port;
   std::size_t symbol_offset;  // of the symbol that the command's events name
-  std::size_t target_offset;  // of an account besides the sender's that may need a row
+  std::size_t target_offset;  // of another account, which may need a row in the account table
   AtFence at_fence;
 };
 
@@ -145,7 +146,7 @@ inline constexpr std::uint32_t kFinance = kPermissionAdmin | kPermissionFinance;
 inline constexpr std::uint32_t kConnectors = kPermissionAdmin | kPermissionCustody;
 inline constexpr std::uint32_t kRelays = kPermissionAdmin | kPermissionRelay;
 
-// The first row stands for every other template.
+// The first row is the result for any template id that is not a command.
 inline constexpr std::array kRows = {
     CommandRow({}, 0, kNone, {0, 0}, kNoMessage, kNoField, kNoField, kPasses),
     CommandRow(ShapeOf<sbe::NewOrder>(1), 0, kOrder, {kPermissionTrade, 0}, kCustomerMessage,

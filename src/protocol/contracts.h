@@ -67,7 +67,6 @@ constexpr std::string_view DisplayName(std::string_view name) {
   return IsContractName(name) ? name.substr(0, name.size() - kPerpetualSuffix.size()) : name;
 }
 
-// Copies a table out of a message.
 template <class Rows>
 Rows RowsFrom(const char* table) {
   Rows rows{};

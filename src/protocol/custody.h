@@ -102,8 +102,8 @@ constexpr bool IsBech32Address(std::string_view lower) {
   return checksum == 1 || checksum == 0x2bc830a3;
 }
 
-// The one spelling of an address that has several. Any other address, such as one in base58, and
-// every tag keep their letter case.
+// Lower-cases a hexadecimal or bech32 address, so that it has one spelling. Any other address, such
+// as one in base58, and every tag keep their letter case.
 constexpr PaymentAddress CanonicalAddress(const PaymentAddress& address) {
   PaymentAddress lower = address;
   for (char& c : lower.address.bytes) {
@@ -129,7 +129,8 @@ struct NetworkTerms {
   friend bool operator==(const NetworkTerms&, const NetworkTerms&) = default;
 };
 
-// Limits and approvals belong to the asset. Makes those of `terms` as strict as those of `other`.
+// Makes the limits and approval thresholds of `terms` at least as strict as those of `other`,
+// because they apply to an asset on all its networks.
 constexpr void TightenLimits(NetworkTerms& terms, const NetworkTerms& other) {
   if (other.daily_limit != 0 && (terms.daily_limit == 0 || other.daily_limit < terms.daily_limit)) {
     terms.daily_limit = other.daily_limit;

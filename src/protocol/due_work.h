@@ -1,5 +1,5 @@
-// Due work is what the engine does in an entry before its commands. It includes the later parts of a
-// CancelAll, whose events are the only ones there with a request id.
+// Due work is what the engine does in an entry before its commands. It includes the later parts of
+// a CancelAll; no other due work has a request id in its events.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The trailing record with which a gateway puts a command under the rule of two operators:
+// The trailing record with which a gateway subjects a command to a second operator's approval:
 // docs/reference/matching.md, "A second operator".
 #pragma once
 
@@ -11,7 +11,7 @@ struct OperatorStamp {
   std::int64_t threshold = 0;      // the most that one operator may move alone in a UTC day
   // A cryptographic hash of the command's fields. The engine's own hashes can be made to collide.
   std::uint64_t action = 0;
-  // Since rules 10, the hash's other half. Two actions with the same 64 bits take minutes to find.
+  // Since rules 10, the hash's other half: a collision in only 64 bits takes minutes to find.
   std::uint64_t action_high = 0;
 };
 static_assert(sizeof(OperatorStamp) == 32);

@@ -86,8 +86,7 @@ struct OrderAttributes {
   std::uint8_t price_protect = 0;       // 1: expires if it triggers far from the mark price
   std::uint8_t ends_with_position = 0;  // 1: cancelled once there is nothing left to reduce
   std::int64_t profit = 0;              // realised PnL of the reported trade. Not in commands
-  // Links a conditional order and the order that it became on triggering, both ways. Not in
-  // commands
+  // Links a conditional order and the order that its trigger placed, both ways. Not in commands
   std::uint64_t other_order_id = 0;
   // The notional of the account's resting orders in this contract that may open a position,
   // excluding the incoming order. Not in commands
@@ -108,7 +107,6 @@ struct OrderAttributes {
   [[nodiscard]] bool NeedsContract() const {
     return expires_s != 0 || (post_only | price_protect | ends_with_position) != 0;
   }
-  // Whether the order has no attributes at all.
   [[nodiscard]] bool IsPlain() const {
     return !HasTrigger() && !HasModifier() && list_id == 0 && in_contract == 0;
   }

@@ -29,11 +29,11 @@ inline constexpr std::uint32_t kAllRoles =
 inline constexpr std::uint32_t kProgramPermissions =
     kPermissionRelay | kPermissionCustody | kPermissionFeed;
 
-// Nobody can grant these. They are what remains of a key that the Auth service has not confirmed
-// for too long, or of a login after an operator's reset.
-inline constexpr std::uint32_t kPermissionCancel = 1U << 16U;  // of TRADE: cancel own orders
-inline constexpr std::uint32_t kPermissionHalt = 1U << 17U;    // of RISK: halt, and cancel orders
-inline constexpr std::uint32_t kPermissionReduce = 1U << 18U;  // of TRADE: close near the mark
+// Reduced permissions, which nobody can grant. A key falls back to them when the Auth service has
+// not confirmed it for too long, and a login after an operator's reset.
+inline constexpr std::uint32_t kPermissionCancel = 1U << 16U;  // from TRADE: cancel own orders
+inline constexpr std::uint32_t kPermissionHalt = 1U << 17U;    // from RISK: halt, and cancel orders
+inline constexpr std::uint32_t kPermissionReduce = 1U << 18U;  // from TRADE: close near the mark
 
 [[nodiscard]] constexpr std::uint32_t StalePermissionsOf(std::uint32_t permissions) {
   return ((permissions & kPermissionTrade) != 0 ? kPermissionCancel : 0U) |

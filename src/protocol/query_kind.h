@@ -33,7 +33,7 @@ enum class QueryKind : std::uint8_t {
   kOpeningBalances = 23,  // of the import named in origClientOrderId; empty: of all
   kDepositAddresses = 24,
   kShortfalls = 25,  // as kUncredited, with only the shortfalls
-  // afterOrderId counts the accounts to skip, orderId is a known revision, and symbol the day.
+  // afterOrderId counts the accounts to skip, orderId is a known revision, and symbol the UTC day.
   kTerms = 30,
   kWallet = 31,  // carries the account: its balances, its locks in frozen symbols and its transfers
 };

@@ -123,7 +123,7 @@ class ReferenceData {
   [[nodiscard]] const NetworkTerms* FindTerms(AssetId asset, std::string_view network) const;
   // Returns `terms` with the strictest limits of all its asset's networks.
   [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
-  // Returns the defaults for what no operator has set.
+  // Rules that no operator has set have their default values.
   [[nodiscard]] NetworkRules RulesOf(AssetId asset, const NetworkName& network) const;
 
  private:

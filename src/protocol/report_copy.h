@@ -1,7 +1,7 @@
 // A sub-account's ExecutionReport as the COPY event of a firm's drop copy.
 //
-// The event's count is the symbol id, and its note the report's variable-length fields. Its detail
-// has the report's fixed fields, but for some that FIX does not show, so that the event fits.
+// The event's `count` holds the symbol id, and its `note` the report's variable-length fields. Its
+// `detail` holds the fixed fields, except some that FIX does not show, so that the event fits.
 #pragma once
 
 #include <algorithm>

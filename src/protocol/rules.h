@@ -79,7 +79,8 @@ inline constexpr std::uint32_t kRulesOfLegacyCountdowns = 9;
 // The engine keeps the binary port's cancel on disconnect, which can cover one connection's orders,
 // and no order loses its cancel on disconnect or its countdown in a migration.
 inline constexpr std::uint32_t kRulesOfOrderGuards = 9;
-// A frozen customer's new sub-accounts are frozen, and a market that reopens drops frozen orders.
+// A frozen customer's new sub-accounts are frozen, and a market that reopens cancels the orders of
+// frozen accounts.
 inline constexpr std::uint32_t kRulesOfFrozenCustomers = 9;
 // A takeover, a deleveraging or a delisting takes the contract's next trade id for each position.
 inline constexpr std::uint32_t kRulesOfClosingTradeIds = 9;
@@ -87,7 +88,7 @@ inline constexpr std::uint32_t kRulesOfClosingTradeIds = 9;
 inline constexpr std::uint32_t kRulesOfAssetLimits = 9;
 // An OperatorStamp makes a credit, a debit or a collection wait for a second operator.
 inline constexpr std::uint32_t kRulesOfSecondOperator = 9;
-// Each customer has a share of each pool, and the end of a pool is kept for what must not fail.
+// Each customer has a share of each pool, and each pool has a reserve for work that must not fail.
 inline constexpr std::uint32_t kRulesOfShares = 9;
 // A command does bounded work in one entry: an order's fills have a limit, and a CancelAll
 // continues in later entries.
@@ -102,23 +103,24 @@ inline constexpr std::uint32_t kRulesOfFuturesFees = 9;
 inline constexpr std::uint32_t kRulesOfCommonTerms = 9;
 // The receipts of old payments expire once their table is half full.
 inline constexpr std::uint32_t kRulesOfExpiringReceipts = 9;
-// No earlier release can take over the data directory, so the audit log may have archives.
+// The audit log may have archives, because no earlier release can use the data directory any more.
 inline constexpr std::uint32_t kRulesOfAuditArchives = 9;
 // A loss starts a timeline, and a cluster remembers the funds that have crossed to and from others.
 inline constexpr std::uint32_t kRulesOfTimelines = 9;
 // Each member takes its own snapshots. An older build takes only those that its leader logs.
 inline constexpr std::uint32_t kRulesOfOwnSnapshots = 9;
-// A running member may canvass without the others' status, because every leader has RaftRules.java.
+// A member may start an election without a majority's status (see canvass_hold.h).
 inline constexpr std::uint32_t kRulesOfUncheckedCanvass = 9;
 // A spot buy order's lock is rounded once, and so is the cost of all its fills.
 inline constexpr std::uint32_t kRulesOfExactLocks = 9;
 // A spot price may have limits::kMaxPriceScale decimals.
 inline constexpr std::uint32_t kRulesOfFineTicks = 9;
-// A session's replace may restate its order, and a rejected order shows the holder of its client id.
+// A session's replace may carry a RestatedOrder. A rejected order reports the open order that has
+// its client order id.
 inline constexpr std::uint32_t kRulesOfOrderStates = 9;
 // A network has its own decimals and addresses, and deposits can be suspended and reversed.
 inline constexpr std::uint32_t kRulesOfNetworks = 9;
-// Drop copies have places of their own, and may include sub-accounts.
+// Drop copies count separately from an account's other sessions, and may include sub-accounts.
 inline constexpr std::uint32_t kRulesOfFirmDropCopies = 9;
 // Binary and FIX orders can wait for funds from other clusters.
 inline constexpr std::uint32_t kRulesOfFundedSessions = 9;
@@ -143,7 +145,7 @@ inline constexpr std::uint32_t kRulesOfApprovedActions = 10;
 inline constexpr std::uint32_t kRulesOfLegReserves = 10;
 // A customer has a share of the transfers that wait for one cluster.
 inline constexpr std::uint32_t kRulesOfTransferQueues = 10;
-// A guarded start holds the unused deposit addresses back for a connector, instead of retiring them.
+// A restart holds the unused deposit addresses for a connector, instead of retiring them.
 inline constexpr std::uint32_t kRulesOfHeldAddresses = 10;
 // recording.log drops the terms of a purged log, which an older release would take for damage.
 inline constexpr std::uint32_t kRulesOfDroppedTerms = 10;

@@ -45,8 +45,8 @@ inline constexpr std::uint8_t kSessionIncludesSubAccounts = 64;
 inline constexpr std::uint8_t kSessionFollowsMigrations = 4;
 // Since rules 9: cancel on disconnect covers only the orders that the connection has placed.
 inline constexpr std::uint8_t kSessionCancelsOwnOrders = 8;
-// The option of an EXECUTE step. A query for one order that is not open then counts no message and
-// gets a STATE event, so that the gateway can answer from history.
+// The option of an EXECUTE step. If the step queries one order that is not open, the engine uses no
+// sequence number and sends a STATE event, so that the gateway can respond from history.
 inline constexpr std::uint8_t kStepOnlyIfOpen = 1;
 // The option of a CLOSE step: only a reset opens the session again.
 inline constexpr std::uint8_t kStepNeedsReset = 1;
@@ -113,8 +113,8 @@ struct OrderSummary {
 };
 static_assert(sizeof(OrderSummary) == 112);
 
-// Attributes that a replace cannot change, as its sender believes them to be. In a step's payload,
-// this is the TrailingRecord of a ReplaceOrder. A field of 0 states nothing.
+// The sender's view of the attributes that a replace cannot change. In a step's payload, this is
+// the TrailingRecord of a ReplaceOrder. 0: the sender did not state the field.
 struct [[gnu::packed]] RestatedOrder {
   static constexpr std::int64_t kNeverExpires = -1;
 

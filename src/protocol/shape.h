@@ -81,7 +81,6 @@ ShapeError CheckShape(std::span<const std::byte> message, const ShapeTable<kIds>
   return CheckShape(message, table.shapes[header.template_id]);
 }
 
-// Finds the message's template in `shapes` and checks the message.
 inline ShapeError CheckShape(std::span<const std::byte> message,
                              std::span<const MessageShape> shapes) {
   if (message.size() < kMessageHeaderBytes) {

@@ -128,13 +128,14 @@ struct MigratedOrder {
   // 1: the order's totals are rounded once. A target ignores this unless its symbol rounds once.
   std::uint8_t rounds_once = 0;
   std::uint32_t trailing_delta = 0;  // in basis points; 0: not a trailing stop
-  // Only an order in the book has traded, and only one outside the book can trail.
+  // Holds Carry() or ExtremeTicks(). Only an order in the book has traded, and only one outside the
+  // book can trail, so no order needs both.
   std::int64_t extreme_or_carry = 0;
 
   [[nodiscard]] bool HasCarry() const { return rounds_once != 0 && stage == 0; }
   // The fraction of a quote unit that the order's fills have left over.
   [[nodiscard]] std::int64_t Carry() const { return HasCarry() ? extreme_or_carry : 0; }
-  // 0: not trailing; otherwise trailing since working_ns.
+  // The extreme price that a trailing stop has seen since working_ns; 0: not trailing.
   [[nodiscard]] std::int64_t ExtremeTicks() const { return HasCarry() ? 0 : extreme_or_carry; }
 };
 static_assert(sizeof(MigratedOrder) == kSymbolPartBytes);

@@ -11,13 +11,13 @@ namespace lockstep {
 // CommandHeader flag in a NewOrder: if the free balance is insufficient, the sender may transfer
 // funds from the account's other clusters and resend the same request.
 inline constexpr std::uint16_t kCommandMayTransfer = 2;
-// CommandHeader flags since rules 9, for a request whose stored result is FUNDS_MISSING. With either,
-// the result is replayed and nothing executes. The second first makes it INSUFFICIENT_BALANCE.
+// CommandHeader flags since rules 9, for a request whose stored result is FUNDS_MISSING. Both
+// replay the result without executing. kCommandGivesUp first changes it to INSUFFICIENT_BALANCE.
 inline constexpr std::uint16_t kCommandReplaysShortfall = 32;
 inline constexpr std::uint16_t kCommandGivesUp = 64;
-// CommandHeader flag since rules 9, for a command that has waited for funds and whose request id
-// does not tell so. requestIdHigh is the CommandPlace of the shortfall; events have 0 there. The
-// engine does not remember the request.
+// CommandHeader flag since rules 9: the command has waited for funds, and the engine cannot tell
+// that from its request id. requestIdHigh holds the CommandPlace of the shortfall, and is 0 in
+// events. The engine does not remember the request.
 inline constexpr std::uint16_t kCommandHasWaited = 128;
 
 // Orders the commands of a log, and the due work that precedes an entry's commands. Places wrap

@@ -1,4 +1,4 @@
-// Remembers the deadline of Client::CancelAllAfter, for the clusters that the client meets later.
+// Remembers the deadline of Client::CancelAllAfter, for clusters that the client discovers later.
 //
 // Threads: any.
 #pragma once

@@ -40,8 +40,8 @@ struct Listing {
 
 class ClusterDirectory {
  public:
-  // `host` and `options` must outlive this object. `on_change` is called without any lock when symbols may
-  // have migrated.
+  // `host` and `options` must outlive this object. `on_change` is called without any lock when
+  // symbols may have migrated.
   ClusterDirectory(const ClientHost& host, const sdk::ClientOptions& options,
                    std::function<void()> on_change)
       : host_(host), options_(options), on_change_(std::move(on_change)) {}
@@ -60,7 +60,6 @@ class ClusterDirectory {
   void Find(const std::string& symbol, std::function<void(const Listing&)> then);
 
   void HandleMigration(const std::string& symbol, const SymbolRedirect& migration);
-  // The clusters that currently exist.
   [[nodiscard]] std::vector<ClusterView*> clusters() const;
   // Includes removed clusters, because they may still have subscriptions.
   [[nodiscard]] std::vector<ClusterView*> all_clusters() const;

@@ -29,8 +29,7 @@ namespace lockstep {
 
 class ClusterView {
  public:
-  // Called like a handler when a node redirects a subscription to the cluster that now owns the
-  // symbol.
+  // Called like a handler when a node redirects a subscription to the symbol's new cluster.
   using OnMigrated =
       std::function<void(const std::string& symbol, const SymbolRedirect& migration)>;
 
@@ -60,7 +59,6 @@ class ClusterView {
   // Queries the cluster's assets and symbols. `then` receives an error message, or an empty string
   // on success. It runs either before this returns, or like a handler of ClusterSession.
   void LoadReference(std::function<void(const std::string& error)> then);
-  // The blocking form.
   [[nodiscard]] std::string LoadReference();
 
  private:

@@ -86,7 +86,7 @@ class MarketFeed final : private FeedLink {
   struct DepthStream {
     std::shared_ptr<const SymbolInfo> symbol;
     std::map<SubscriptionId, DepthHandler> handlers;
-    std::uint64_t delivered_id = 0;  // the id of the last delivered update
+    std::uint64_t delivered_id = 0;
     // The last update id from the publishing node; 0: its snapshot has not arrived yet.
     std::uint64_t last_id = 0;
     sdk::DepthChange change{};  // a partial update; more messages follow

@@ -25,8 +25,7 @@ class TradeFetcher {
     std::string symbol;
     std::uint64_t from_id = 0;
     std::int64_t pause_ms = 0;  // delay before the request
-    // Called on the fetcher's thread with at most kPage trades, starting at `from_id` and sorted by
-    // id.
+    // Called on the fetcher's thread with at most kPage trades from `from_id` on, sorted by id.
     std::function<void(Result<std::vector<sdk::Trade>>)> then;
   };
 

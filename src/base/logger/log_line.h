@@ -20,7 +20,7 @@ class LogLine {
   // A write of this size to a pipe does not mix with other writes.
   static constexpr std::size_t kMaxBytes = 4096;
 
-  // `component` is a short word of our own. `message` has the parts of the text.
+  // `component` is a short word from our code. The parts of `message` are joined into one text.
   LogLine(LogFormat format, std::int64_t wall_ns, LogLevel level, std::string_view component,
           std::initializer_list<std::string_view> message);
 

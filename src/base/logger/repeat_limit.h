@@ -2,7 +2,7 @@
 //
 // Memory is bounded: beyond kMaxKinds in a period, all new kinds of one component and level count
 // as one.
-// Threads: the owner locks.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstddef>

@@ -25,7 +25,7 @@ inline constexpr Part kLogBase{"log-base"};  // the position of the seed
 inline constexpr Part kFirstRules{"first-rules"};
 inline constexpr Part kSkippedEntries{"skipped-entries"};
 inline constexpr Part kExecutedTo{"executed-to"};
-inline constexpr Part kLossNote{"loss-note"};  // a timeline is due
+inline constexpr Part kLossNote{"loss-note"};  // entries may be lost, so a timeline must begin
 
 inline constexpr std::array kReplacedByRestore = {kArchive,        kCluster,    kSnapshots,
                                                   kHistory,        kLogBase,    kFirstRules,

@@ -8,8 +8,8 @@ namespace lockstep {
 // Raises the soft limit to the hard limit and returns the limit in effect.
 std::size_t RaiseDescriptorLimit();
 
-// Whether a new descriptor is among the last that the limit allows. A client's socket must not keep
-// it, so that the log, snapshots and history can always open their files.
+// Whether a new descriptor is among the last few that the limit allows. If so, close the client's
+// socket, so that the log, snapshots and history can always open their files.
 [[nodiscard]] bool IsReservedDescriptor(int descriptor);
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Gives the disk the pages of a file that only the page cache has, because their write has failed.
+// Rewrites the pages of a file that exist only in the page cache, because their writeback failed.
 //
 // Linux reports a failed writeback to one sync, and marks the pages clean. They stay readable, and
 // later syncs succeed without writing them. So a restarted process would build on data that the next

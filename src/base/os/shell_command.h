@@ -16,8 +16,8 @@ namespace lockstep {
 // the process was started without the option.
 [[nodiscard]] std::string SameOption(std::string_view name);
 
-// The executable as it was started, and its --ca. During an upgrade, the `lockstep` on the PATH may
-// be another version.
+// The executable as it was started, with this process's --ca option. A plain `lockstep` would not
+// do: during an upgrade, the one on the PATH may be another version.
 [[nodiscard]] std::string ProgramCommand();
 
 }  // namespace lockstep

@@ -87,8 +87,8 @@ class SmoothClock final : public FollowingClock {
   mutable std::atomic<std::int64_t> since_ns_{0};
 };
 
-// The present time of the machine's clock, for times that other machines compare with theirs. For a
-// clock that is not a FollowingClock: its WallNs.
+// The system clock's time, for timestamps that other machines compare with their own clocks.
+// Returns WallNs if `clock` is not a FollowingClock.
 [[nodiscard]] std::int64_t MachineNsOf(const Clock& clock);
 
 }  // namespace lockstep

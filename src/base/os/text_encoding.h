@@ -1,5 +1,4 @@
-// Detects a file's encoding: UTF-8 or UTF-16, with or without a byte-order mark, or not text at
-// all.
+// Detects whether a file is UTF-8 or UTF-16, with or without a byte-order mark, or is not text.
 //
 // Threads: any. Text that is already UTF-8 is not copied.
 #pragma once

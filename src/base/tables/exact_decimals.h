@@ -16,13 +16,13 @@ namespace lockstep {
 
 class ExactDecimals {
  public:
-  // `separator`: between the table's columns. `sign`: '.' or ',', if the user has said which it is.
+  // `separator` divides the columns. `sign` is the decimal sign, '.' or ',', if the user chose one.
   ExactDecimals(char separator, std::optional<char> sign) : separator_(separator), sign_(sign) {}
 
   void Observe(std::string_view text);
 
-  // Returns [-]digits[.digits] without needless zeros. `scale`: the decimals that matter, for a
-  // number that may have lost some. kInvalidArgument, with a phrase that follows the number.
+  // Returns [-]digits[.digits] without needless zeros. Refuses a number that may have lost any of
+  // its first `scale` decimals. kInvalidArgument has a phrase to append to the number.
   [[nodiscard]] Result<std::string> Read(std::string_view text, int scale) const;
 
  private:
@@ -30,9 +30,9 @@ class ExactDecimals {
 
   char separator_;
   std::optional<char> sign_;
-  bool has_points_ = false;  // that cannot mark thousands
+  bool has_points_ = false;  // some number has a '.' that cannot be a thousands separator
   bool has_commas_ = false;
-  bool has_long_number_ = false;  // longer than a spreadsheet keeps
+  bool has_long_number_ = false;  // some number has more digits than a spreadsheet keeps
 };
 
 }  // namespace lockstep

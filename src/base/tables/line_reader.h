@@ -46,7 +46,7 @@ class LineReader {
   LineReader(std::string path, void* file, std::uint64_t file_bytes);
   // Appends more of the file to the buffer.
   [[nodiscard]] Status Fill();
-  // Reads up to `room` bytes. Returns the number read; 0 at the end of the file.
+  // Reads up to `capacity` bytes. Returns the number read; 0 at the end of the file.
   [[nodiscard]] Result<std::size_t> Read(char* to, std::size_t capacity);
   // Detects the line ending. Called after the first Fill.
   void ChooseLineEnd();

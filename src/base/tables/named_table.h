@@ -2,7 +2,7 @@
 //
 // Unlike TableReader, it guesses nothing from the rows, and goes on after a bad one. It takes commas,
 // semicolons, tabs and '|', quoted fields over several lines, a title, empty rows, a repeated header,
-// and the rules and row counts that database shells print. NULL and \N are empty fields.
+// and the ruled lines and row counts that database shells print. NULL and \N are empty fields.
 // Threads: any.
 #pragma once
 
@@ -19,7 +19,7 @@ namespace lockstep {
 // Headings are compared without letter case, spaces and punctuation.
 struct NamedColumn {
   std::string_view name;
-  // Other headings, separated by spaces. Two of them in one file are an error, unless it has `name`.
+  // Other accepted headings, separated by spaces. A file with two of them must also have `name`.
   std::string_view aliases = {};
   bool is_required = false;
 };

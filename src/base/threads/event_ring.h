@@ -36,7 +36,7 @@ class EventRing final : public EventSink {
  public:
   // Enough for market data, history and every gateway loop.
   static constexpr std::size_t kMaxReaders = 36;
-  // Bounds an endless loop or a dead disk, far beyond what load can cause.
+  // Large enough that load never reaches it: only an endless loop or a dead disk does.
   static constexpr std::int64_t kBusyStallFactor = 60;
 
   class Reader {

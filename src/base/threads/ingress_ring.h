@@ -33,7 +33,6 @@ class IngressRing {
   [[nodiscard]] bool TryWrite(std::span<const std::byte> message);
   // Like TryWrite, but does not wake the reader. Call NotifyReader after the last message.
   [[nodiscard]] bool TryWriteQuietly(std::span<const std::byte> message);
-  // Notifies the reader that there are messages to read, and wakes it.
   void NotifyReader() {
     notified_.store(true, std::memory_order_release);
     waker_.Notify();

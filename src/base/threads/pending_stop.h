@@ -1,4 +1,4 @@
-// Lets a long start notice that the process should stop.
+// Lets a slow startup notice that the process should stop.
 #pragma once
 
 #include <csignal>

@@ -1,4 +1,4 @@
-// Tells a piece of work when it has had its turn on a thread that it shares with others.
+// Tells a job that shares its thread with others when its time slice, or "turn", is over.
 #pragma once
 
 #include <cstdint>

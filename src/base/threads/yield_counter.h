@@ -1,8 +1,8 @@
 // Lets a long background job share its core with the order path.
 //
-// A polling thread yields its core while it waits for an order, and Linux then lets the background
-// thread finish a whole time slice. Yielding in turn bounds the order's wait to a few steps.
-// On a saturated machine, each yield costs the job a time slice, so it soon stops yielding.
+// A polling thread yields its core while it waits for an order, and Linux then gives the job a
+// whole time slice. The job therefore yields too, so that the order waits only a few steps. On a
+// saturated machine, each yield costs the job a time slice, so it stops yielding after kPatience.
 // Threads: one.
 #pragma once
 

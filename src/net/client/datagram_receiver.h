@@ -9,8 +9,8 @@
 
 namespace lockstep {
 
-// `host` is a numeric IPv4 address of this machine, or a multicast group. The socket joins a group on
-// the network of the address `interface`; empty: the routing table decides. It never blocks.
+// `host` is a numeric IPv4 address of this machine, or a multicast group. A group is joined on the
+// interface with the address `interface`; empty: the routing table decides. Non-blocking.
 [[nodiscard]] Result<FileDescriptor> OpenDatagramReceiver(const std::string& host,
                                                           std::uint16_t port,
                                                           const std::string& interface);

@@ -16,7 +16,6 @@
 
 namespace lockstep {
 
-// IPv4 or IPv6.
 struct SocketAddress {
   sockaddr_storage storage = {};
   socklen_t length = 0;

@@ -1,5 +1,5 @@
-// When the certificates expire on which this process depends as a client: those of the servers that
-// it has connected to, and of their authorities.
+// Tracks the expiry of the certificates that this process depends on as a client: the certificates
+// of the servers that it has connected to, and of their CAs.
 //
 // Threads: any.
 #pragma once

@@ -64,7 +64,6 @@ class TlsSession {
   // For additional configuration before the handshake.
   [[nodiscard]] SSL& settings() { return *ssl_; }
 
-  // Sends close_notify.
   void SendCloseNotify();
 
  private:

@@ -26,8 +26,8 @@ enum class ServerKind : std::uint8_t {
 // The file with the CAs that this system trusts; empty: none was found.
 [[nodiscard]] std::string SystemCaBundle();
 
-// For its own servers, makes this process trust only the CAs (or individual certificates) in the PEM file `file`. Call
-// it before starting any thread. kInvalidArgument: the file contains no certificate.
+// Makes this process trust only the CAs (or individual certificates) in the PEM file `file` for
+// kOwn servers. Call it before starting any thread. kInvalidArgument: the file has no certificate.
 [[nodiscard]] Status TrustOnly(const std::string& file);
 
 // Returns the shared context for TLS clients, which verifies the server's certificate. It is

@@ -24,7 +24,7 @@
 
 namespace lockstep {
 
-// The server's interface for its HTTP connections. Outlives them.
+// What an HTTP connection needs from its server. Outlives the connections.
 class HttpServices {
  public:
   virtual ~HttpServices() = default;

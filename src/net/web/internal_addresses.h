@@ -28,7 +28,7 @@ class InternalAddresses {
 
   [[nodiscard]] bool is_restricted() const { return listed_.has_value(); }
 
-  // A listed proxy that is not trusted must not lend its address to its clients.
+  // The last X-Forwarded-For hop must be listed too, or a listed proxy would admit all its clients.
   [[nodiscard]] bool Admits(const HttpRequest& request) const {
     const std::string_view forwarded = request.Header("X-Forwarded-For");
     return !listed_ || (listed_->Trusts(request.peer_address()) &&

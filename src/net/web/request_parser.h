@@ -140,8 +140,8 @@ class RequestParser {
     RequestParser& owner_;
   };
 
-  // Passes a usual request line to Beast without its query, and returns the line's length. Returns 0
-  // and does nothing if the line is unusual in any way.
+  // A fast path: passes an ordinary request line to Beast without its query, and returns the line's
+  // length. Returns 0 and does nothing if the line is unusual in any way.
   std::size_t PutUsualLine(std::string_view bytes, boost::beast::error_code& error);
   // Passes bytes to Beast, and returns the number that it consumed.
   std::size_t Put(std::string_view bytes, boost::beast::error_code& error);

@@ -1,6 +1,6 @@
 // The syntax of a request's target (RFC 9112 §3.2).
 //
-// Threads: pure.
+// Threads: any.
 #pragma once
 
 #include <optional>
@@ -11,7 +11,7 @@ namespace lockstep {
 // The parts of a target, as views into its text.
 struct RequestTarget {
   std::string_view scheme = {};     // empty unless the target is a whole URL
-  std::string_view authority = {};  // likewise: host[:port]
+  std::string_view authority = {};  // host[:port]; empty unless the target is a whole URL
   std::string_view path = {};       // starts with '/', or is "*"
   std::string_view query = {};      // after '?'
 };

@@ -66,8 +66,8 @@ class WebLoop final : public ConnectionTable {
   // Updates a connection's count of buffered input from `held` to `now_held` bytes. Returns false
   // if the count grew beyond a small allowance and the loop's total is over the limit.
   [[nodiscard]] bool Hold(std::size_t& held, std::size_t now_held);
-  // The part of the scratch buffer that one read may fill. It is small while much input is held, so
-  // that requests which wait for their turn stay in the sockets.
+  // The part of the scratch buffer that one read may fill. It is small while the loop has buffered
+  // much input, so that waiting requests stay in the kernel's socket buffers.
   [[nodiscard]] std::span<char> ReadRoom();
   // Reports the memory of an HTTP response that was not sent at once. May close any HTTP connection.
   void AddBacklog(std::size_t bytes);

@@ -8,7 +8,7 @@
 //   /metrics  the metrics in Prometheus format
 //   204       OPTIONS on a route, and OPTIONS *
 //   400, 413, 414, 431, 505  a request that cannot be parsed; closes the connection
-//   403       a page whose origin is not allowed (allowed_origins.h); /metrics for a stranger
+//   403       a page whose origin is not allowed (allowed_origins.h); /metrics without access
 //   404       a path without a route
 //   405       /healthz, /leaderz and /metrics with a method other than GET and HEAD
 //   421       a URL whose scheme this port does not serve
@@ -52,7 +52,7 @@ struct WebServerOptions {
   // Requests from these peers are attributed to the client in X-Forwarded-For.
   TrustedProxies trusted_proxies = {};
   AllowedOrigins allowed_origins = {};
-  // Only these and operators get /metrics.
+  // Only these addresses, and operators, may read /metrics.
   InternalAddresses internal_addresses = {};
 };
 
@@ -64,7 +64,7 @@ struct WebServices {
   const Metrics& metrics;
   // Returns why the process cannot serve, or nullopt if it can.
   std::function<std::optional<std::string>()> trouble;
-  // Lines that /healthz adds to "ok": what needs an operator, although the process serves.
+  // Lines that /healthz adds to "ok": problems that need an operator but do not stop the service.
   std::function<std::string()> notice{};
   // Returns why clients must use another node, or nullopt on the leader. Null on a standalone node.
   std::function<std::optional<std::string>()> why_not_leading = nullptr;

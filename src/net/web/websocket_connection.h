@@ -58,7 +58,7 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   // writes the queue itself.
   [[nodiscard]] bool FlushInto(SendBatch& batch);
   void OnBatchSent(SendBatch::Outcome outcome);
-  // Schedules a flush if a message may not wait beyond `write_ns`.
+  // Called at `write_ns`. Schedules a flush if a message from SendBy is due by then.
   void OnWriteTime(std::int64_t write_ns);
   void AnnounceShutdown();
   void OnDeadline(std::int64_t now_ns) override;
@@ -112,8 +112,7 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   bool flush_scheduled_ = false;
   bool blocked_ = false;  // the socket is full, or the handshake is not yet answered
   bool in_table_ = true;
-  std::int64_t write_ns_ =
-      INT64_MAX;  // the earliest that SendBy has asked for since the last flush
+  std::int64_t write_ns_ = INT64_MAX;  // the earliest SendBy deadline since the last flush
   std::int64_t ends_at_ns_;
   std::int64_t ping_at_ns_;
   std::int64_t pong_due_ns_;

@@ -164,10 +164,8 @@ class JsonReader {
   std::string wrong_;
 };
 
-// Reads a record. An error returned by `read(reader, record)` takes precedence over missing
-// members.
-// kCorruption: `text` is not a JSON object or lacks a required member. `what` describes the text in
-// the error message.
+// Reads a record. An error from `read(reader, record)` takes precedence over missing members.
+// kCorruption: `text` is not a JSON object or lacks a required member; the message calls it `what`.
 template <class Record, class Read>
 [[nodiscard]] Result<Record> ReadJson(std::string_view text, std::string_view what,
                                       const Read& read) {

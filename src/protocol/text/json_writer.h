@@ -28,7 +28,6 @@ class JsonWriter {
   void EndObject() { Close('}'); }
   void BeginArray() { Open('['); }
   void EndArray() { Close(']'); }
-  // Open an object or an array as the value of the member `key`.
   void BeginObject(std::string_view key) {
     Key(key);
     BeginObject();
@@ -87,7 +86,6 @@ class JsonWriter {
     Key(key);
     List(items, write);
   }
-  // Writes an array of strings or numbers.
   void ListField(std::string_view key, const auto& values) {
     ListField(key, values, [&](const auto& value) { Value(value); });
   }

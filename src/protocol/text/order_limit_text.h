@@ -1,5 +1,5 @@
 // The text of a SessionReject with TOO_MANY_REQUESTS for an order beyond its customer's limit.
-// A client should not resend that order by itself: it would overtake later cancels, seconds late.
+// Do not resend that order automatically: it would arrive seconds late, behind later cancels.
 #pragma once
 
 #include <string_view>

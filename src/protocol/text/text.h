@@ -26,8 +26,7 @@
 
 namespace lockstep {
 
-// Formats one command, event, query or response (with its message header). Never fails: see `raw`
-// above.
+// Formats a command, event, query or response (with its message header). Never fails: see `raw`.
 [[nodiscard]] std::string ToText(std::span<const std::byte> message);
 
 // Parses a line into one message (with its message header). Omitted fields are zero. Intended for

@@ -58,8 +58,8 @@ struct TransferResult {
   std::uint64_t number = 0;
   std::uint64_t next = 0;
   std::string state;
-  std::int64_t units = 0;      // that a TransferOut has sent
-  bool is_in_transit = false;  // other funds of the wallet have been on their way during the search
+  std::int64_t units = 0;      // the amount that a TransferOut has sent
+  bool is_in_transit = false;  // nothing was sent, but other funds of the wallet were in transit
 };
 // {"results":[…]}; other members are ignored.
 [[nodiscard]] Result<std::vector<TransferResult>> ParseTransferResults(std::string_view json);

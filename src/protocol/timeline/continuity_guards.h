@@ -27,11 +27,11 @@ enum class ContinuityGuard : std::uint8_t {
   kTimelineMoney,    // suspends transfers and migrations
   kTimelineMarkets,  // closes the markets
 
-  // What the first run after a start does, because the disks may have gone back.
+  // Precautions after all nodes have started, because their disks may have been rolled back.
   kStartIds,          // moves ids beyond any that may be lost
   kStartAddresses,    // holds unused addresses back
   kStartWitnesses,    // keeps markets and money closed until the witnesses have compared the log
-  kStartRevocations,  // and until the peers have handed over their revocations
+  kStartRevocations,  // holds API keys until the peers have handed over their revocations
 
   // Witnesses of a silent rollback.
   kPointCheck,    // a cluster that lacks the caller's point executes nothing

@@ -1,5 +1,5 @@
-// Tells a jump of a symbol's trade ids (docs/recover/timelines.md) from a run of trades that a
-// reader lacks.
+// Tells whether a gap in a symbol's trade ids is a deliberate jump (docs/recover/timelines.md), or
+// trades that the reader has missed.
 #pragma once
 
 #include <cstdint>

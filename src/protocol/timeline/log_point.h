@@ -14,7 +14,8 @@
 namespace lockstep {
 
 inline constexpr std::string_view kPointHeader = "X-Lockstep-Point";
-// The claimant of a connector that has got its point while it ran, so it has never seen a later one.
+// A connector sends its claimant here if its point came in a response to the running process, and
+// not from its store. The connector then cannot have seen a later point.
 inline constexpr std::string_view kWatchingHeader = "X-Lockstep-Watching";
 inline constexpr std::string_view kTimelineHeader = "X-Lockstep-Timeline";
 inline constexpr std::string_view kPassHeader = "X-Lockstep-Pass";  // see auth/key_hold.h

@@ -1,4 +1,4 @@
-// A node's knowledge that its cluster may have lost entries, until the log has a timeline for that.
+// A node's note that its cluster may have lost entries. It lasts until the log begins a timeline.
 #pragma once
 
 #include <cstdint>

@@ -18,7 +18,7 @@
 
 namespace lockstep {
 
-// No connector pays a withdrawal with this claimant, and no customer can cancel one.
+// Parks a withdrawal: with this claimant, no connector pays it, and its customer cannot cancel it.
 inline constexpr std::uint64_t kParkingClaimant = 999'999'999'999;
 
 enum class TimelineCause : std::uint8_t {
@@ -43,14 +43,14 @@ inline constexpr auto kTimelineCauseNames =
 // The options of a TimelineStep.
 inline constexpr std::uint8_t kTimelineClosesMarkets = 1;       // BEGIN, HOLD
 inline constexpr std::uint8_t kTimelineResumesWithdrawals = 2;  // RESUME
-inline constexpr std::uint8_t kTimelineSent = 4;                // AGREE, CORRECT: not received
-inline constexpr std::uint8_t kTimelineCredited = 8;            // END
-inline constexpr std::uint8_t kTimelineAfterStart = 16;         // RUN; PROCEED: the addresses
+inline constexpr std::uint8_t kTimelineSent = 4;         // AGREE, CORRECT: sent, not received
+inline constexpr std::uint8_t kTimelineCredited = 8;     // END
+inline constexpr std::uint8_t kTimelineAfterStart = 16;  // RUN; PROCEED: lease the addresses
 // The witnesses for which RUN begins to wait, and for which PROCEED ends the wait.
 inline constexpr std::uint8_t kTimelineCoordinator = 32;
 inline constexpr std::uint8_t kTimelineSecondSite = 64;
 inline constexpr std::uint8_t kTimelineWitnesses = kTimelineCoordinator | kTimelineSecondSite;
-// Like a witness, but API keys wait for it instead of the markets.
+// Awaited like a witness, but this wait holds back API keys instead of the markets.
 inline constexpr std::uint8_t kTimelineRevocations = 128;
 inline constexpr std::uint8_t kTimelineWaits = kTimelineWitnesses | kTimelineRevocations;
 
@@ -69,7 +69,7 @@ struct TimelineState {
   std::uint8_t is_held = 0;            // a difference is known, or a reconciliation is under way
   std::uint8_t awaited_witnesses = 0;  // bits of kTimelineWaits
 
-  // If so, the closed markets are those of a start.
+  // While this is true, any closed markets were closed by a start, and not by a loss.
   [[nodiscard]] bool AwaitsWitness() const { return (awaited_witnesses & kTimelineWitnesses) != 0; }
   [[nodiscard]] bool AwaitsRevocations() const {
     return (awaited_witnesses & kTimelineRevocations) != 0;
@@ -81,7 +81,8 @@ struct TimelineState {
   [[nodiscard]] bool AwaitsReconciliation() const {
     return money_waits != 0 || is_held != 0 || HasMarketsClosedByLoss();
   }
-  // A start that gives up on the Coordinator lets the keys in, but only while no loss is known.
+  // Whether API keys are on hold. A start that stops waiting for the Coordinator ends the hold, but
+  // only if no loss is known.
   [[nodiscard]] bool HoldsKeys() const {
     return AwaitsRevocations() && ((awaited_witnesses & kTimelineCoordinator) != 0 ||
                                    money_waits != 0 || HasMarketsClosedByLoss());
@@ -95,23 +96,23 @@ struct LogRun {
   std::int64_t position = 0;  // of the entry before its first one
 };
 
-// Where a run or a timeline began. The log has no entry between the two times, so one that anybody
-// has seen with such a time is lost. Snapshots store this record byte for byte.
+// Where a run or a timeline began. The log has no entry between the two times, so an entry that a
+// reader saw with such a time was lost. Snapshots store this record byte for byte.
 struct LogBreak {
   std::int64_t position = 0;  // of the entry before it
   std::int64_t before_ns = 0;
   std::int64_t after_ns = 0;
 };
 
-// While the lease lasts, a customer sees a new deposit address only once the holder knows of it. So
-// the holder can tell whether a start has lost one. Snapshots store this record byte for byte.
+// The connector with this lease learns of each new deposit address before the customer does, so it
+// can tell whether a start has lost one. Snapshots store this record byte for byte.
 struct AddressLease {
   static constexpr std::int64_t kLengthNs = 600 * kNsPerSecond;
 
   std::uint64_t claimant = 0;  // of the custody connector that holds it; 0: there never was a lease
   std::int64_t until_ns = 0;
   std::int64_t assigned_position = 0;  // of the last assignment under this holder
-  std::int64_t held_ns = 0;            // the last start, until the holder calls; otherwise 0
+  std::int64_t held_ns = 0;            // time of the last start; 0 once the holder has called
 };
 
 struct TimelineView {
@@ -172,7 +173,7 @@ inline std::span<std::byte> EncodeTimelineStep(const TimelineRequest& step,
   return hash * kPrime >> 12U;
 }
 
-// One thing that a cluster knows. By kind:
+// One row of what a cluster reports for a reconciliation. The fields in use, by kind:
 //   PAIR        peer, name; state 1: sent, 0: received; the last number; detail: the settled number
 //   ASSET       asset, name; detail: its scale; amount: the net deposits. After all assets come
 //               their former names, each as a row with state 1 and amount 0

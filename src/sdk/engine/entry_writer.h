@@ -1,4 +1,4 @@
-// Encodes a library's calls as the commands of one log entry.
+// Encodes calls of the engine library as the commands of one log entry.
 #pragma once
 
 #include <array>

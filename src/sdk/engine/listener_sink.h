@@ -1,4 +1,4 @@
-// Collects the events of one entry, and then hands them to a library's Listener.
+// Collects the events of one entry, and then hands them to the user's engine::Listener.
 #pragma once
 
 #include <cstddef>
@@ -32,8 +32,8 @@ class ListenerSink final : public EventSink {
   // Drops all events until the next Begin.
   void Discard() { is_discarding_ = true; }
 
-  // `results` has an empty one for each command, which then names the order of its first report.
-  // Returns whether there was a trade.
+  // Calls the listener, and fills `results`, which must have an empty Result for each command: with
+  // the order id of the command's first report, or its error. Returns whether there was a trade.
   bool Deliver(std::span<engine::Result> results) {
     bool has_traded = false;
     ForEachEvent([&](std::uint16_t template_id, std::span<const std::byte> event) {

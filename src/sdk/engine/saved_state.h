@@ -1,7 +1,7 @@
 // What Engine::Save returns: the engine's part of a snapshot (docs/reference/formats/snapshot.md),
 // followed by the state's digest as uint64 and the CRC32C of all bytes before it as uint32, both
-// little-endian. With shared balances, the checksum's bits are inverted, so that no other engine
-// loads the state.
+// little-endian. With `shares_balances` (Wallets::kOutside), the checksum's bits are inverted, so
+// that an engine with its own balances cannot load the state.
 #pragma once
 
 #include <cstddef>

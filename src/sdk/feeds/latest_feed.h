@@ -1,5 +1,5 @@
-// Subscriptions whose every message has the whole value: statuses and mark prices. A subscriber gets
-// no value twice in a row, and none from a node that is behind the last one.
+// Subscriptions in which each message has the whole value: statuses and mark prices. A subscriber
+// never gets the same value twice in a row, or an older value from a node that lags.
 //
 // Threads: the caller holds the session's lock.
 #pragma once

@@ -36,7 +36,7 @@ class OrderFeed {
   [[nodiscard]] Subscribers Detach(std::uint32_t symbol);
   [[nodiscard]] bool empty() const { return streams_.empty(); }
 
-  // The subscriptions have moved to another connection.
+  // Call when the subscriptions have moved to another connection.
   void Reset();
   void HandleMessage(std::span<const std::byte> message);
   // Packets must come without gaps, unless HandleBreak is called between them.
@@ -51,7 +51,7 @@ class OrderFeed {
     std::shared_ptr<const SymbolInfo> symbol;
     Subscribers subscribers;
     Phase phase = Phase::kAwaitingAck;
-    std::uint64_t sequence = 0;  // of the users' book
+    std::uint64_t sequence = 0;  // of the book that subscribers have received
     std::vector<sdk::BookOrder> snapshot;
     std::vector<std::vector<std::byte>> held;  // the packets' messages during kLeavingTcp
   };

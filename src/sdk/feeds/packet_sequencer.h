@@ -27,7 +27,7 @@ class PacketSequencer {
                   std::function<void()> on_break)
       : link_(link), on_packet_(std::move(on_packet)), on_break_(std::move(on_break)) {}
 
-  // The subscriptions have moved to another connection.
+  // Call when the subscriptions have moved to another connection.
   void Reset() { feed_ = {}; }
   // Call this at least every few tens of milliseconds, even without packets.
   void HandlePackets(std::span<const ReceivedPacket> packets, std::int64_t now_ns);
