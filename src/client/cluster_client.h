@@ -118,8 +118,7 @@ class ClusterClient {
   [[nodiscard]] std::int64_t BeginWait(std::int64_t max_wait_ns, std::vector<pollfd>& entries);
   void EndWait();
 
-  // Subscribes to market data; `kind` is an sbe::MarketDataKind. Does nothing if already
-  // subscribed.
+  // `kind` is an sbe::MarketDataKind. Does nothing if already subscribed.
   void Subscribe(std::uint32_t symbol, std::uint8_t kind) { feed_.Subscribe(symbol, kind); }
   void Unsubscribe(std::uint32_t symbol, std::uint8_t kind) { feed_.Unsubscribe(symbol, kind); }
   [[nodiscard]] FeedSubscriptions& feed() { return feed_; }

@@ -96,7 +96,6 @@ class CommandBuilder {
   // A builder whose commands have no request id, so the exchange does not deduplicate them.
   static CommandBuilder WithoutRequestIds();
 
-  // The id of the last command built.
   [[nodiscard]] RequestId last_request_id() const { return request_id_; }
   // From now on, order commands are sequenced requests (docs/trade/protocol.md, "Exactly once").
   // The caller reports the end of each one: RecordResponse, or RecordUnknown if it gives up
@@ -128,7 +127,7 @@ class CommandBuilder {
                                            std::int64_t value, sbe::HoldingSide::Value side);
   std::span<const std::byte> TransferOut(std::uint32_t asset, std::int64_t amount,
                                          std::string_view cluster);
-  // The account 0 is the sender's.
+  // `from` 0: the sender's account.
   std::span<const std::byte> InternalTransfer(std::uint32_t asset, std::int64_t amount,
                                               std::uint32_t from, std::uint64_t to);
 

@@ -28,7 +28,6 @@ struct KeysFile {
 // Errors: as for ReadTextFile, and kInvalidArgument if the file is malformed.
 [[nodiscard]] Result<KeysFile> ReadKeysFile(const std::string& path);
 
-// Returns the contents of such a file.
 [[nodiscard]] std::string KeysFileText(const KeysFile& keys);
 
 }  // namespace lockstep

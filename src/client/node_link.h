@@ -31,7 +31,6 @@ struct NodeAddresses {
   std::string sbe;  // its binary port: host:port
   std::string web;  // its HTTP port: host:port, http://host:port or https://host:port
 
-  // Whether both belong to the same node.
   [[nodiscard]] bool IsSameNode(const NodeAddresses& other) const;
 };
 
@@ -59,12 +58,10 @@ class NodeLink {
   // The logon is complete and the missed events have arrived, so commands may be sent.
   [[nodiscard]] bool IsReady() const { return state_ == State::kReady; }
   [[nodiscard]] bool IsResending() const { return state_ == State::kResending; }
-  // The owner marks the link so that it calls Close once it no longer uses the connection's
-  // messages.
+  // The owner marks a link whose messages it is still using, and calls Close afterwards.
   void MarkForClose() { is_marked_for_close_ = true; }
   [[nodiscard]] bool IsMarkedForClose() const { return is_marked_for_close_; }
-  // When the last bytes arrived, or when the connection was opened; monotonic. Requires
-  // !IsClosed().
+  // Monotonic time of the last received bytes, or of opening the connection. Requires !IsClosed().
   [[nodiscard]] std::int64_t last_heard_ns() const {
     return std::max(opened_ns_, connection_->last_received_ns());
   }

@@ -27,8 +27,7 @@ class RetryPolicy {
       : rules_(rules), random_(seed), pause_ns_(rules.first_pause_ns) {}
 
   void RecordResponse();
-  // Call this when a node names the leader of `term`. Returns whether to try that leader
-  // immediately.
+  // Call this when a node names the leader of `term`. Returns whether to try that leader at once.
   [[nodiscard]] bool FollowsHint(std::int64_t term);
   // Call this when the leader of `term` is announced. Returns false if the term is stale.
   [[nodiscard]] bool OnNewLeader(std::int64_t term);

@@ -28,7 +28,7 @@ struct LogonOptions {
   // Requests a resend of the private events after `last_private_sequence`.
   bool resend = false;
   std::uint64_t last_private_sequence = 0;
-  // The caller sets kCommandResumes (protocol/request_window.h).
+  // Announces that the caller uses the flag kCommandResumes (protocol/request_window.h).
   bool begins_again = false;
 };
 

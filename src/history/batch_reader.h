@@ -28,7 +28,7 @@ class BatchReader final : public UnwrittenRows {
   BatchReader(RowBatch& batch, const OrderFold& orders, TradeFold& trades, LedgerFold& ledger)
       : batch_(batch), orders_(orders), trades_(trades), ledger_(ledger) {}
 
-  // Call when the batch is cleared, or the orders are finished.
+  // Call when the batch is cleared, and after OrderFold::Finish.
   void Clear();
   [[nodiscard]] bool was_read() const { return was_read_; }
 

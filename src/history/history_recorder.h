@@ -73,7 +73,7 @@ class HistoryRecorder final : public History, public SessionHistory {
     std::uint64_t spooled_bytes = 0;  // total that went through the spool
     std::uint64_t rows = 0;           // stored
     std::uint64_t write_errors = 0;
-    std::size_t pending_queries = 0;  // pending queries
+    std::size_t pending_queries = 0;
   };
 
   // Errors: kIoError, kCorruption, kUnimplemented (rows of a newer build), kAlreadyExists (another

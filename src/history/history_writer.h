@@ -78,7 +78,6 @@ class HistoryWriter {
   // See SessionHistory::ReadSessionWindow.
   void ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
                          SessionHistory::WindowHandler done);
-  // Signals that the backlog has more events.
   void NotifyPushed();
   // Records that this process has lost the events that follow the backlog.
   void RecordLoss(const Status& status);
@@ -107,7 +106,7 @@ class HistoryWriter {
   bool ProcessEvents();
   [[nodiscard]] bool NextBlock();
   [[nodiscard]] bool IsWriteDue() const;
-  // Runs them on the unwritten batch or, if that is impossible, passes them to AskStored.
+  // Runs due queries on the unwritten batch or, if that is impossible, passes them to AskStored.
   bool RunQueries();
   // The log position up to which RunQueries has work now.
   [[nodiscard]] std::int64_t QueryLimit() const;

@@ -42,7 +42,6 @@ class PendingQueries {
     return Waiting{node.key(), std::move(node.mapped())};
   }
 
-  // Whether a query is waiting at or below `log_position`.
   [[nodiscard]] bool HasUpTo(std::int64_t log_position) const {
     const std::lock_guard lock(mutex_);
     return !waiting_.empty() && waiting_.begin()->first <= log_position;

@@ -33,7 +33,7 @@ class SymbolImport {
   [[nodiscard]] Status Load();
   // Returns kCorruption and skips the row if it is malformed.
   [[nodiscard]] Status Take(SymbolId symbol, const MigratedHistory& piece, RowBatch& rows);
-  // The symbol trades here from now on. Returns false unless it has brought rows along.
+  // The symbol trades here from now on. Returns whether its migration has brought any rows.
   [[nodiscard]] Result<bool> Open(SymbolId symbol, std::int64_t time_ns, RowBatch& rows);
   // The symbol trades elsewhere from now on. Returns false if it had no open orders here.
   bool Leave(SymbolId symbol, RowBatch& rows);

@@ -13,8 +13,8 @@
 
 namespace lockstep {
 
-// The log position up to which the lists are right. Each write must store its position there, so
-// that the writes of an earlier build are noticed even after a downgrade.
+// The key of the log position up to which the lists are correct. Each write must update it, so that
+// the repair can detect what an earlier build has written after a downgrade.
 [[nodiscard]] inline HistoryKey RepairedPositionKey() { return HistoryKey::OfMeta("repaired"); }
 
 // `log_position` is the store's position. After an error or a crash, the next call finishes the work.

@@ -57,7 +57,6 @@ class DepthFold {
   // best price first.
   void TakeChanges(std::vector<Change>& changes);
 
-  // Sorts the levels and removes duplicates.
   static void SortAndDeduplicate(std::vector<Touched>& touched);
   // Sorts and deduplicates `touched`, then fills `changes` with each level's current state.
   void ReadLevels(std::vector<Touched>& touched, std::vector<Change>& changes) const;

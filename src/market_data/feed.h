@@ -52,7 +52,7 @@ class MarketDataFeed {
  public:
   virtual ~MarketDataFeed() = default;
 
-  // Responds with a SubscribeAck carrying `request_id`, then the snapshot (but for kTrades), then
+  // Responds with a SubscribeAck carrying `request_id`, then a snapshot (except for kTrades), then
   // gapless updates. An unknown symbol gets SessionReject UNKNOWN_SYMBOL (closing 0, templateId of
   // Subscribe). Subscribing twice resends the ack and the snapshot, but leaves one subscription.
   // The same reject answers kOrders for a symbol that a migration is still copying.

@@ -57,8 +57,7 @@ class MarketObserver {
   // for images.
   virtual void OnDefinition(std::span<const std::byte> message) = 0;
 
-  // A new symbol, after its OnDefinition. `book` and the returned observer live as long as the
-  // router.
+  // A new symbol, after its OnDefinition. `book` and the result live as long as the router.
   virtual SymbolObserver& OnSymbol(SymbolId symbol, const SymbolBook& book) = 0;
 
   // Called after OnEntry or OnDiscard has run for all symbols of an entry.

@@ -23,7 +23,7 @@ class PacketFeed {
  public:
   // Leaves room for the headers of a tunnel in an Ethernet frame.
   static constexpr std::size_t kMaxPacketBytes = 1'400;
-  // After this long without a packet, an empty one reveals whether the last was lost.
+  // After this long without a packet, the feed sends an empty one, so that receivers notice a loss.
   static constexpr std::int64_t kHeartbeatNs = 100 * kNsPerMs;
 
   // Must not block.

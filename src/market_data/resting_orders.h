@@ -1,6 +1,5 @@
-// A symbol's resting orders, from which a subscriber to orders gets its first snapshot. Nothing else
-// reads them, so they are no book: an order only remembers when it joined its queue, and a snapshot
-// sorts them.
+// A symbol's resting orders, kept only for the first snapshot of an order-by-order subscription.
+// They are not sorted: each order records when it joined its queue, and a snapshot sorts them.
 //
 // The changes must come from a correct engine, in order; anything else aborts the process.
 // Shape: a hash table with linear probing. Changes are applied in batches, so that their cache misses
@@ -48,7 +47,7 @@ class RestingOrders {
     std::uint64_t id = 0;  // 0: an empty bucket
     std::int64_t price_ticks = 0;
     std::int64_t quantity_lots = 0;
-    // Twice the number of its last Join, + 1 for a sell order. 0 in the change of a Reduce.
+    // Time priority: 2 × the number of its last Join, + 1 for a sell. 0 marks a queued Reduce.
     std::uint64_t turn = 0;
   };
 

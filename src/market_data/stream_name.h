@@ -57,7 +57,6 @@ struct StreamKey {
   friend bool operator==(const StreamKey&, const StreamKey&) = default;
 };
 
-// Returns nothing if `name` is not a valid stream name.
 [[nodiscard]] std::optional<StreamKey> ParseStreamName(std::string_view name);
 
 }  // namespace lockstep

@@ -28,7 +28,7 @@ struct AdminArguments {
   std::optional<Credentials> key;  // replaces `keys`
   AdminClientOptions client;
   bool json = false;
-  // Not null: another command runs this one. It prints no response, and stores a failure here.
+  // Set when another command runs this one: no response is printed, and a failure is stored here.
   AdminStatus* failure = nullptr;
   // Request parameters that the selected subcommand sets itself.
   std::vector<std::pair<std::string, std::string>> parameters;
@@ -41,7 +41,7 @@ struct AdminArguments {
 
   // Returns `parameters` and the options that were given.
   [[nodiscard]] RestParameters ToRequest() const;
-  // `addresses` is a list; empty: that of `http`.
+  // `addresses` is a comma-separated list; empty: use `http`.
   [[nodiscard]] AdminClient Connect(const std::string& addresses = {}) const;
   // Prints or stores the error, and returns the exit code.
   [[nodiscard]] int Fail(const AdminStatus& error) const;
@@ -53,7 +53,7 @@ using SharedAdminArguments = std::shared_ptr<AdminArguments>;
                                      const Result<AdminResponse>& response,
                                      AdminView view = AdminView::kAction);
 
-// Where the admin API for all clusters is, as seen from one address.
+// Whether an address belongs to a Coordinator, and which clusters can be reached through it.
 struct AdminVenue {
   bool is_coordinator = false;
   std::vector<std::string> clusters = {""};  // without a Coordinator, one empty name
@@ -63,7 +63,6 @@ struct AdminVenue {
 // At a Coordinator, also makes the client use the Coordinator's paths.
 [[nodiscard]] Result<AdminVenue> FindAdminVenue(AdminClient& client);
 
-// What a command that may span clusters works with.
 struct VenueContext {
   const AdminArguments& arguments;
   AdminClient& client;
@@ -83,17 +82,17 @@ class AdminBuilder {
   void Argument(CLI::App& command, const char* name, const char* parameter, const char* help) const;
   void Option(CLI::App& command, const char* name, const char* parameter, const char* help,
               bool required = false) const;
-  // A command takes only one call of Fixed.
+  // Call Fixed at most once per command: a second call replaces the first.
   void Fixed(CLI::App& command, const char* parameter, const char* value) const;
   void Fixed(CLI::App& command, std::vector<std::pair<const char*, const char*>> parameters) const;
   // With --cluster or --all-clusters, Sends uses the Coordinator's path. A Coordinator that is
   // embedded in an exchange needs that, because /admin belongs to the exchange.
   void ClusterOption(CLI::App& command) const;
   static void AllClustersFlag(CLI::App& command);
-  // For a command of so many requests that two operators would take many turns.
+  // Adds --second-keys, so that a second operator can sign a command's many requests in one run.
   void SecondKeysOption(CLI::App& command) const;
 
-  // Each command takes one of these.
+  // Call exactly one of the five methods below for each command. It sets what the command does.
   void Sends(CLI::App& command, AdminRoute route, AdminView view = AdminView::kAction) const;
   // Like Sends, but first prints the ceilings from `preview` on stderr, so that the
   // output for scripts stays one line. Adds --dry-run, which prints only the preview.
@@ -109,8 +108,7 @@ class AdminBuilder {
   int& exit_code_;
 };
 
-// Converts a date or a time to the API's form, as an option's transform. A number is already in that
-// form.
+// An option's transform: converts a date or a time to the API's form. A number stays as it is.
 [[nodiscard]] std::string ToTimeParameter(const std::string& text);
 
 // The families of subcommands, each in its own *_subcommands.cc.
@@ -122,7 +120,6 @@ void AddCustomerSubcommands(const AdminBuilder& build);
 void AddLedgerSubcommands(const AdminBuilder& build);
 void AddTransferSubcommands(const AdminBuilder& build);
 void AddImportCommand(const AdminBuilder& build);
-// Adds --maker-fee and --taker-fee.
 void AddFeeOptions(const AdminBuilder& build, CLI::App& command);
 // Adds the subcommands of `symbol` that change a Coordinator's map.
 void AddPlacementSubcommands(const AdminBuilder& build, CLI::App& symbol);

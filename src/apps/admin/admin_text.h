@@ -28,7 +28,7 @@ enum class AdminView : std::uint8_t {
 // Formats a response as kTables or as one line of JSON, with its cluster's name unless that is empty.
 [[nodiscard]] std::string ClusterText(const std::string& cluster, const std::string& json,
                                       bool as_json);
-// Says what an action's 200 response leaves undone; empty: nothing.
+// Describes what an action has left undone despite its 200 response; empty: nothing.
 [[nodiscard]] std::string UnfinishedText(const std::string& json);
 
 }  // namespace lockstep

@@ -8,7 +8,8 @@
 
 namespace lockstep {
 
-// An error names the line and the column. A file that looks cut off or rounded needs `is_trusted`.
+// An error names the line and the column. Refuses a file that looks cut off or rounded, unless
+// `is_trusted` is set.
 [[nodiscard]] Result<CustodyRecord> ReadCustodyRecord(const std::string& path, bool is_trusted);
 
 }  // namespace lockstep

@@ -1,5 +1,4 @@
-// `lockstep admin symbol move` and `cluster drain`: start migrations through a Coordinator and wait
-// for them to finish.
+// `lockstep admin symbol move` and `cluster drain`: run migrations through a Coordinator and wait.
 #pragma once
 
 #include <string>

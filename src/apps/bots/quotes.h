@@ -25,7 +25,6 @@ class Quotes {
   // Updates one level's quote around `fair_price`. `own_opposite_e8` is the maker's best price on
   // the other side, which the quote must not cross or lock; 0 if there is none.
   Status Refresh(std::size_t level, double fair_price, std::int64_t own_opposite_e8);
-  // Handles an execution report for one of the account's orders.
   void OnReport(const SpotReport& report);
 
   // The best quoted price; 0 if there is no quote.

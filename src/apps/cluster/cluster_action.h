@@ -13,19 +13,19 @@
 namespace lockstep {
 
 // Returns the exit code: 1 if the node rejected the command or did not respond, 2 if there is no
-// key. Reports both errors on stderr. A copy of the action must have no further effect.
+// key. Reports both errors on stderr. The action must be idempotent.
 [[nodiscard]] int SendNodeAction(const ClusterArguments& arguments, const std::string& address,
                                  AdminRoute route, const RestParameters& parameters);
-// The same for an action that any leader may execute, also twice. Tries `members` in turn.
+// Like SendNodeAction, for an action that any leader may execute. Tries `members` in turn.
 [[nodiscard]] int SendLeaderAction(const ClusterArguments& arguments,
                                    std::vector<std::string> members, AdminRoute route);
 
-// An action that only the leader executes, and that an election may lose.
+// An action that only the leader executes, and that can be lost in a leader change.
 struct WatchedAction {
   AdminRoute route;
   RestParameters parameters = {};
-  // Whether the members show the action's effect. `asked` is the leader as it was when it last got
-  // the action, and `has_agreed` says whether its response was 200.
+  // Whether the members show the action's effect. `asked` is the status of the leader to which the
+  // action was last sent, and `has_agreed` says whether that leader responded with 200.
   std::function<bool(const std::vector<SurveyedNode>& all, const NodeStatus& asked,
                      bool has_agreed)>
       is_done;

@@ -13,8 +13,8 @@ namespace lockstep {
 // source exists.
 [[nodiscard]] Result<Credentials> FindOperatorKey(const std::string& keys_file);
 
-// Makes the file's key the one with which this process reads the nodes' status, if the file can be
-// read.
+// From now on, this process reads the nodes' status with the file's key. Ignores an unreadable
+// file.
 void UseKeysForStatus(const std::string& keys_file);
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Builds `lockstep cluster` commands that run as printed.
+// Builds `lockstep cluster` command lines that an operator can paste into a shell.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// How a service treats signals: it stops on SIGTERM and SIGINT, and outlives those sent in passing.
+// A service stops on SIGTERM and SIGINT, and ignores other signals that would end it by accident.
 #pragma once
 
 #include <csignal>
@@ -7,9 +7,9 @@
 
 namespace lockstep {
 
-// Ignores what a closed terminal, logrotate or a certificate hook sends, also in forked children. A
-// closed connection or a file size limit (ulimit -f) then only makes the write fail. Call this before
-// any thread starts.
+// Ignores the signals from a closed terminal, logrotate or a certificate hook, also in forked
+// children. A closed connection or a file size limit (ulimit -f) then only makes the write fail.
+// Call this before any thread starts.
 inline void IgnorePassingSignals() {
   for (const int number : {SIGHUP, SIGUSR1, SIGUSR2, SIGALRM, SIGPIPE, SIGXFSZ}) {
     std::signal(number, SIG_IGN);

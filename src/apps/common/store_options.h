@@ -1,4 +1,4 @@
-// The options that choose a service's store, and the command that moves it.
+// The options that choose a service's store, and the command that moves its records to another.
 #pragma once
 
 #include <CLI/CLI.hpp>

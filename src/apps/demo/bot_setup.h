@@ -23,7 +23,7 @@ struct ListedDemoMarket {
 // Returns the markets of kDemoMarkets that the exchange lists with the same scales.
 [[nodiscard]] Result<std::vector<ListedDemoMarket>> FindDemoMarkets(BotSession& session);
 
-// Deposits what a deep book needs, only once in the life of the exchange. For the perpetual, also
+// Deposits enough for a deep book, only once in the life of the exchange. For the perpetual, also
 // tops up the futures wallets and sets the leverage.
 [[nodiscard]] Status FundBots(const std::vector<ListedDemoMarket>& markets, BotSession& admin,
                               BotSession& maker, BotSession& taker);

@@ -1,5 +1,4 @@
-// The random numbers of the simulation. With one standard library, a seed always gives the same
-// sequence.
+// The simulation's random numbers. With one standard library, a seed always gives the same ones.
 #pragma once
 
 #include <algorithm>

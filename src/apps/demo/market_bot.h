@@ -1,7 +1,7 @@
 // Trades one market: the maker quotes around the fair price, and the taker sends market orders.
 //
 // Quotes are plain limit orders, so they fill a user's order that the fair price has passed.
-// Lifetime: the bot must not move, and the sessions must not be polled after its end.
+// Lifetime: the bot must not be moved. Do not poll the sessions after the bot is destroyed.
 // Threads: one at a time.
 #pragma once
 
@@ -52,7 +52,7 @@ class MarketBot {
   double fair_price_ = 0;
   bool is_rising_ = false;
   int paused_updates_ = 0;
-  std::int64_t taker_lots_ = 0;  // its position; on spot, what it has bought since the start
+  std::int64_t taker_lots_ = 0;  // the taker's position; on spot, its net buys so far
   std::uint64_t last_trade_id_ = 0;
   BotsSummary summary_;
 };

@@ -24,8 +24,7 @@ struct PastMoment {
   std::array<PastTrade, kDemoMarkets.size()> trades{};
 };
 
-// Returns at least `days` days before `end_ns`, oldest first. They end at the prices of
-// kDemoMarkets.
+// Covers at least `days` days before `end_ns`, oldest first, and ends at kDemoMarkets' prices.
 [[nodiscard]] std::vector<PastMoment> GeneratePastTrades(std::int64_t end_ns, int days,
                                                          std::uint64_t seed);
 

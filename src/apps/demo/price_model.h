@@ -29,8 +29,7 @@ class PriceModel {
   [[nodiscard]] static double Volatility(std::size_t market, double seconds);
 
  private:
-  // Advances a value that reverts to 0 within about `memory_s`, and has the standard deviation
-  // `sigma`.
+  // Advances a value with standard deviation `sigma` that reverts to 0 within about `memory_s`.
   void Revert(double& value, double sigma, double memory_s, double seconds);
 
   DemoRandom& random_;

@@ -25,7 +25,7 @@ struct NewExchange {
 // operator's name or password; kIoError.
 [[nodiscard]] Status WriteExchangeDirectory(const Layout& layout, const NewExchange& options);
 
-// Writes the files beside the bundles that follow from the layout. `layout_text` may be empty.
+// Writes the files outside the bundles that derive from the layout. `layout_text` may be empty.
 [[nodiscard]] Status WriteLayoutFiles(const Layout& layout, const std::string& layout_text,
                                       const std::string& directory);
 

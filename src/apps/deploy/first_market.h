@@ -13,10 +13,10 @@
 
 namespace lockstep::setup {
 
-// What the operator says about the scales, as parameters of the admin API. Empty text is not sent.
+// The operator's choice of scales, as parameters of the admin API. Empty text is not sent.
 struct ScaleOptions {
   struct Asset {
-    std::string scale{};  // 8 if the others are empty too, and the asset is new
+    std::string scale{};  // empty: 8 for a new asset without supply and usd_price
     std::string supply{};
     std::string usd_price{};
 
@@ -41,7 +41,7 @@ struct ScaleOptions {
 // Makes one trade between the operator's two test accounts, in a market of two worthless assets.
 // Then withdraws both assets and halts that market.
 [[nodiscard]] Status RunSmokeTest(OperatorSession& session);
-// The same on each cluster of an exchange with Coordinators, through an edge if it has one.
+// Runs the smoke test on each cluster of an exchange with Coordinators, through an edge if any.
 [[nodiscard]] Status RunSmokeTests(const Layout& applied, const std::string& directory, int wait_s);
 
 }  // namespace lockstep::setup

@@ -26,18 +26,18 @@ class LiveExchange {
   // kInvalidArgument: a file of the operator's directory is missing or malformed.
   [[nodiscard]] static Result<LiveExchange> Open(const std::string& directory, int wait_s);
 
-  // Waits for a state of the exchange, for as long as the operator allows.
+  // Calls AwaitState with the operator's time limit.
   Status Await(const std::function<Status()>& check) const { return AwaitState(wait_s_, check); }
 
-  // The names of those among one cluster's hosts whose nodes have caught up with its leader.
+  // The names of the hosts in `nodes`, all of one cluster, that have caught up with the leader.
   [[nodiscard]] static std::set<std::string> Serving(const std::vector<PlannedHost>& nodes);
-  // Requires that the other nodes have the data of the first, as long as that one runs alone.
+  // While the first node runs alone, fails until all other nodes have copied its data.
   [[nodiscard]] static Status CheckCopies(const std::vector<PlannedHost>& nodes,
                                           const std::string& secret_file);
   // Waits until each cluster of `applied` has a leader. Also asks the hosts that `layout` adds.
   [[nodiscard]] Result<LiveState> Survey(const Layout& applied, const Layout& layout) const;
-  // Runs the command until it has taken effect on all clusters, or is refused. Something that exists
-  // counts as created.
+  // Repeats the command until it has taken effect on all clusters, or is refused. A `create` of
+  // something that already exists succeeds.
   Status Administer(const Layout& layout, const AdminWords& words) const;
 
  private:

@@ -26,7 +26,7 @@ struct AppliedLayout {
   Layout layout;
 };
 
-// The layout that was last applied, or else the one that the bundles show.
+// Returns the last applied layout. If there is none, derives one from the bundles.
 [[nodiscard]] Result<AppliedLayout> ReadAppliedLayout(const std::string& directory);
 
 [[nodiscard]] Status ShowChange(const RolloutOptions& options);

@@ -12,8 +12,8 @@
 namespace lockstep::setup {
 
 struct AuthCommand {
-  std::string start;  // with the options that find the store
-  // RunShell, or its equal on another host.
+  std::string start;  // the start of the command line, with the store's options
+  // Runs a script like RunShell, on this host or another.
   std::function<Result<std::string>(const std::string& script)> run;
 };
 
@@ -23,7 +23,7 @@ struct AuthCommand {
 // Revokes all other keys of the key's user, also those that an interrupted run has left.
 [[nodiscard]] Status RevokePredecessors(const AuthCommand& auth, const ServiceKey& key);
 
-// Reads keys.json. The set-up key, if there is one, takes the place of its `admin`.
+// Reads keys.json. If there is a set-up key (kSetupKeyName), returns that key as `admin`.
 [[nodiscard]] Result<KeysFile> ReadSetupKeys(const std::string& directory);
 
 // This executable, as one word of a script.

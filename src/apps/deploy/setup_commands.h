@@ -1,5 +1,4 @@
-// lockstep cluster init, install, renew, open-market and smoke-test. See
-// docs/operate/production.md.
+// lockstep cluster init, install, renew, open-market and smoke-test: docs/operate/production.md.
 #pragma once
 
 namespace CLI {

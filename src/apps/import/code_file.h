@@ -24,10 +24,11 @@ class CodeFile {
 
   // Whether the user can set a password with this file's code.
   [[nodiscard]] bool HasValidCode(const ListedUser& user) const;
-  // Both return the hash. The first reuses a code that a killed run may still be sending.
+  // Both return the code's hash. CodeForNewUser reuses the file's code, because a killed run's
+  // request with that code may still arrive.
   [[nodiscard]] std::string CodeForNewUser(const std::string& user);
   [[nodiscard]] std::string ReplaceCode(const std::string& user);
-  // Completes the rows whose code the service has, and drops the unconfirmed codes that it has not.
+  // Fills in the rows whose code the Auth service has. Drops an existing user's unconfirmed code.
   void Confirm(const KnownUsers& users);
   // Replaces the file atomically. kIoError.
   [[nodiscard]] Status Save() const;

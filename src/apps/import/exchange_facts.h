@@ -46,7 +46,7 @@ struct ExchangeFacts {
   std::map<std::string, ClusterListings> clusters = {};   // without a Coordinator, one empty name
   std::string home = {};                                  // the cluster that takes the balances
   std::map<std::string, AssetInfo> assets = {};           // of all clusters
-  std::map<std::string, std::string> former_names = {};   // of assets, with the current ones
+  std::map<std::string, std::string> former_names = {};   // an asset's old name → its current name
   std::map<std::string, std::int64_t> deposit_room = {};  // units below each asset's ceiling
 
   KnownUsers users = {};
@@ -57,10 +57,10 @@ struct ExchangeFacts {
   std::unordered_map<std::string, std::uint64_t> address_owners = {};  // by KeyOfAddress; 0: unused
 };
 
-// The same for all spellings of an address.
+// Returns the same key for all spellings of an address.
 [[nodiscard]] std::string KeyOfAddress(const PaymentAddress& address);
 
-// Sets the first five members.
+// Sets the members from `clusters` to `deposit_room`.
 [[nodiscard]] Result<ExchangeFacts> ReadListings(const ImportVenue& venue);
 // Sets the other members, if the options name a file that needs them.
 [[nodiscard]] Status ReadCustomers(const ImportVenue& venue, const ImportOptions& options,

@@ -30,13 +30,13 @@ struct PlannedListings {
     std::string cluster;
     std::uint32_t id = 0;
     RestParameters parameters =
-        {};  // of POST /admin/v1/symbol; empty: it only lacks its place on the map
+        {};  // of POST /admin/v1/symbol; empty: the symbol exists, but is not on the map
   };
 
   std::map<std::string, AssetInfo> assets = {};  // those of the exchange and of the file
   std::vector<AssetInfo> new_assets = {};
   std::vector<Market> new_markets = {};
-  // Named by a row with an error, so that rows which refer to them need no error of their own.
+  // The assets whose rows have an error. Rows that refer to them get no further error.
   std::vector<std::string> faulty_assets = {};
 };
 
@@ -59,7 +59,7 @@ struct PlannedCustomers {
   std::vector<std::string> users = {};  // all in the file
   std::uint64_t new_users = 0;
   std::map<std::string, ImportedLogin> logins = {};  // by user; none is empty
-  std::vector<std::string> notices = {};             // what the operator should know of them
+  std::vector<std::string> notices = {};             // warnings about the logins
   std::vector<Balance> balances = {};                // all in the file
   std::uint64_t new_balances = 0;
   std::map<std::string, Total> totals = {};  // by asset
@@ -71,9 +71,8 @@ struct PlannedCustomers {
 [[nodiscard]] PlannedCustomers CheckCustomers(ImportFiles& files, const ExchangeFacts& facts,
                                               const PlannedListings& listings,
                                               const std::string& import_name);
-// Fills in the logins and their notices.
 void CheckLogins(ImportFile& users, const ExchangeFacts& facts, PlannedCustomers& planned);
-// Looks for what an export or a spreadsheet may have lost, although every row is valid.
+// Looks for data that an export or a spreadsheet may have lost, even though every row is valid.
 void CheckForLosses(ImportFiles& files, const ExchangeFacts& facts, const PlannedListings& listings,
                     const PlannedCustomers& customers, const ImportOptions& options);
 
@@ -85,10 +84,9 @@ void CheckForLosses(ImportFiles& files, const ExchangeFacts& facts, const Planne
                                            const PaymentAddress& address);
 // Returns the current name of the asset in a field, in upper case.
 [[nodiscard]] std::string AssetNameOf(const std::string& field, const ExchangeFacts& facts);
-// Adds an error if `needed` exceeds `room`.
 void CheckImportRoom(ImportFile& file, std::size_t needed, std::int64_t room,
                      const std::string& what, const std::string& setting);
-// Remembers the line of `key` in `lines`. Adds an error and returns false if it has an earlier one.
+// Records the line of `key` in `lines`. For a duplicate key, adds an error and returns false.
 [[nodiscard]] bool CheckIsFirst(ImportFile& file, std::uint64_t line, const std::string& key,
                                 const std::string& what,
                                 std::unordered_map<std::string, std::uint64_t>& lines);

@@ -44,7 +44,7 @@ class ImportFile {
   void AddError(std::uint64_t line, const std::string& problem);
   // Quotes the field before `problem`.
   void AddError(const Row& row, std::string_view column, const std::string& problem);
-  // "path:line: problem", by line. Errors of the whole file come last, as they may follow from those.
+  // "path:line: problem", sorted by line. Errors of the whole file come last: a row may cause them.
   [[nodiscard]] std::vector<std::string> Errors() const;
 
  private:

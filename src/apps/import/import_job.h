@@ -1,4 +1,4 @@
-// One run of an import: its options, its way to the exchange, and its result.
+// One run of an import: its options, its clients for the exchange, and its output.
 // Threads: one.
 #pragma once
 
@@ -27,7 +27,7 @@ struct ImportOptions {
   std::string name = "import";  // the same in every run of one import
   std::optional<char> decimal_sign = {};
   std::uint32_t code_days = 30;
-  std::uint32_t cutoff_s = 0;  // of the deposits that the balances include; 0: not given
+  std::uint32_t cutoff_s = 0;  // the balances include the deposits up to this time; 0: not given
   bool trusts_digits = false;
   bool renews_codes = false;
   bool is_dry_run = false;

@@ -1,6 +1,6 @@
 // The steps that change the exchange. Each can be repeated, and keeps `facts` up to date.
 //
-// Errors: those of exchange_facts.h. What the step has done until then stays.
+// Errors: as in exchange_facts.h. A step that fails does not undo its changes.
 // Threads: one.
 #pragma once
 
@@ -27,8 +27,8 @@ class ImportSteps {
 
   [[nodiscard]] Status CreateListings(const PlannedListings& planned);
   [[nodiscard]] Status CreateUsers(const PlannedCustomers& planned, CodeFile& codes);
-  // Sets the cutoffs, credits the balances and assigns the addresses. Also fails while a step waits
-  // for a second operator, or unless the exchange then has exactly the file's balances.
+  // Sets the cutoffs, credits the balances and assigns the addresses. Also fails if a step awaits a
+  // second operator, or if the credited balances then differ from the file's.
   [[nodiscard]] Status OpenWallets(const PlannedCustomers& planned);
 
  private:
@@ -38,7 +38,7 @@ class ImportSteps {
   [[nodiscard]] AdminStatus SetCutoffs();
   [[nodiscard]] AdminStatus CreditBalances(const PlannedCustomers& planned);
   [[nodiscard]] AdminStatus AssignAddresses(const PlannedCustomers& planned);
-  // Goes on past a batch that waits for a second operator, so that one run proposes them all.
+  // Continues after a batch that awaits a second operator, so that one run proposes all batches.
   [[nodiscard]] AdminStatus SendRows(const char* what, AdminEndpointId row,
                                      const std::vector<std::string>& rows,
                                      const RestParameters& others);

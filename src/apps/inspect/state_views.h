@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-// Prints the best `depth` price levels of each side.
+// `depth`: price levels per side.
 [[nodiscard]] Status PrintPastBook(PastState& state, const std::string& symbol_name,
                                    std::size_t depth);
 [[nodiscard]] Status PrintPastAccount(PastState& state, std::uint64_t account);

@@ -1,7 +1,7 @@
 // Takes base backups when they are due, and removes what has left the retention period.
 //
-// A base counts once its manifest is stored, after its parts and its log. The parts of an
-// interrupted base expire like a base.
+// A base backup is valid once its manifest is stored, which happens after its parts and its log.
+// The parts of an interrupted base backup expire with the retention period too.
 // Threads: not thread-safe. Step waits for the thread of the LogUploader.
 #pragma once
 

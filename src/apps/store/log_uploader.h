@@ -33,7 +33,8 @@ class LogUploader {
   // does not continue the stored log, and never will. Retry after any other error.
   [[nodiscard]] Result<bool> Round();
   Status SaveProgress();
-  // Call after a successful Round. Confirms the stored log, if it can be restored and has no fence.
+  // Call after a successful Round. Reports the end of the stored log, if the store has a base
+  // backup for that log and is not fenced.
   Status ConfirmTo(StoreReporter& reporter);
 
  private:

@@ -1,4 +1,4 @@
-// Reads a running backup's store as a restore would, so that a fault shows before it is needed.
+// Reads a running backup's store as a restore would, to find damage before a restore is needed.
 //
 // A check lists the store, and reads the newest segment, the newest base's manifest, and a random
 // segment and part. An object that has failed is read again until it is sound or has expired.

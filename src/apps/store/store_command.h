@@ -1,5 +1,4 @@
-// lockstep cluster store: continuous backup and point-in-time restore
-// (docs/recover/backup.md#continuous-backup).
+// lockstep cluster store: see docs/recover/backup.md#continuous-backup.
 #pragma once
 
 #include <memory>

@@ -27,7 +27,7 @@ struct ReplayedStore {
   BuiltSeed seed{};
 };
 
-// From where a seed takes the services' records. Those of an earlier moment would revive keys.
+// The moment from which a seed takes the services' records. Old records would revive revoked keys.
 enum class RecordsFrom : std::uint8_t { kMoment, kEndOfBackup };
 
 // Returns `moment` with the position at which a replay must stop. kInvalidArgument: the moment is

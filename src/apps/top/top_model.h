@@ -21,7 +21,7 @@ class DurationWindow {
     std::int64_t p50_ns = 0;
     std::int64_t p99_ns = 0;
     std::int64_t max_ns = 0;
-    std::size_t count = 0;  // number of samples
+    std::size_t count = 0;
   };
 
   void Add(std::int64_t duration_ns);

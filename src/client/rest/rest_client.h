@@ -50,7 +50,7 @@ class RestClient {
 
   // The socket of the open connection, to wait for its end; -1: there is none.
   [[nodiscard]] int connection() const;
-  // How often a request has gone out on a connection, and no response has come back.
+  // The number of times that a request was sent and no response came back.
   [[nodiscard]] std::uint64_t lost_responses() const;
 
  private:

@@ -37,8 +37,8 @@ struct RestRequest {
   std::string body{};   // JSON; empty: none
   // The target without signedRoute, for a server of release 0.3; empty: `target` has none.
   std::string target_without_route{};
-  std::string point{};  // see protocol/timeline/log_point.h; empty: the sender is no witness
-  std::string pass{};   // see KeyHold; empty: none
+  std::string point{};  // the witness's last point (protocol/timeline/log_point.h); or empty
+  std::string pass{};   // passes a hold on API keys (auth/key_hold.h); empty: none
 };
 
 [[nodiscard]] RestRequest MakePublicRequest(std::string_view path,
@@ -56,7 +56,7 @@ struct RestRequest {
 // Binds an operator's signature to one method and path. MakeSignedRequest does so for every path
 // outside the trading API.
 void AddSignedRoute(RestParameters& parameters, RestMethod method, std::string_view path);
-// Whether this is how a server of release 0.3 refuses that parameter, without any effect.
+// Whether this may be release 0.3's rejection of signedRoute. The request then had no effect.
 [[nodiscard]] bool MayNotKnowSignedRoute(unsigned status, std::string_view body);
 
 // HMAC-SHA256 in lower-case hexadecimal digits.

@@ -62,8 +62,7 @@ class SpotApi {
   [[nodiscard]] Result<SpotSymbol> Symbol(std::string_view symbol);
   [[nodiscard]] Result<std::int64_t> ServerTimeMs();
 
-  // Signs a request with the current time, which is kept later than any earlier request's
-  // timestamp.
+  // Signs with the current time, but always with a later timestamp than any earlier request.
   [[nodiscard]] RestRequest Sign(RestMethod method, std::string_view path,
                                  RestParameters parameters);
   [[nodiscard]] RestClient& rest() { return rest_; }

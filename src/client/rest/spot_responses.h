@@ -95,7 +95,6 @@ struct SpotSymbol {
 
 [[nodiscard]] Result<SpotOrder> ParseOrder(std::string_view body);
 [[nodiscard]] Result<std::vector<SpotOrder>> ParseOrders(std::string_view body);
-// Parses an amend response into the amended order.
 [[nodiscard]] Result<SpotOrder> ParseAmendedOrder(std::string_view body);
 // Also accepts a cancelReplace in which one or both halves failed (-2021, -2022).
 [[nodiscard]] Result<SpotCancelReplace> ParseCancelReplace(std::string_view body);

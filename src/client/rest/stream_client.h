@@ -30,8 +30,7 @@ class StreamClient {
   StreamClient& operator=(const StreamClient&) = delete;
 
   [[nodiscard]] Status Send(std::string_view text, std::int64_t timeout_ms = 5'000);
-  // Returns the next message, valid until the next call on this object. A timeout of 0 does not
-  // block.
+  // The message is valid until the next call on this object. A timeout of 0 does not block.
   [[nodiscard]] Result<std::string_view> Receive(std::int64_t timeout_ms);
 
  private:

@@ -113,7 +113,7 @@ struct NodeReport {
   std::int64_t term = 0;
   std::int64_t applied_position = 0;  // position in the log
   std::int64_t age_ms = -1;           // time since its last response; -1: it has never responded
-  std::uint32_t rules = 0;            // in force; 0: unknown
+  std::uint32_t rules = 0;            // the rules number in force; 0: unknown
 
   friend bool operator==(const NodeReport&, const NodeReport&) = default;
 };

@@ -4,8 +4,8 @@
 // A wallet (an account and an asset) has one fetch at a time, which all its orders share. Nothing
 // here is replicated: a lost fetch ends by its timeout. All times are the node's wall clock.
 //
-// A search can miss funds that are on their way between two clusters. So each leader remembers the
-// wallets that it is transferring from, and such a search is repeated.
+// A fetch can miss funds that are in transit between two clusters. So each leader remembers the
+// wallets with outgoing transfers, and a fetch that overlaps such a transfer is repeated.
 // Threads: any.
 #pragma once
 
@@ -26,16 +26,17 @@ namespace lockstep {
 
 class ShortfallBoard {
  public:
-  // A Coordinator finds a new leader within this time. After it, nothing waits until the next poll.
+  // A Coordinator finds a new leader within this time. If none takes a shortfall in time, the fetch
+  // fails, and so does each new one until the next Poll.
   static constexpr std::int64_t kTakeTimeoutNs = kNsPerSecond;
   // Below the SDK's default deadline.
   static constexpr std::int64_t kFetchTimeoutNs = 2 * kNsPerSecond;
   // After a fetch that found nothing, the wallet's next one starts no sooner than this.
   static constexpr std::int64_t kEmptyIntervalNs = kNsPerSecond;
-  // A wallet that runs short again within this time splits the source's balance.
+  // A wallet that runs short again within this time fetches extra: see WalletShortfall::splits.
   static constexpr std::int64_t kMemoryNs = 5 * kNsPerSecond;
-  // Wallets of one account whose fetch is under way or has found nothing. From the lower number on,
-  // a wallet that has found nothing must wait until its fetch is forgotten.
+  // Limits on an account's wallets whose fetch is under way or has found nothing. At the lower
+  // limit, a wallet whose fetch found nothing gets no new one until that fetch is forgotten.
   static constexpr std::size_t kMaxPerAccount = 64;
   static constexpr std::size_t kMaxRepeatedPerAccount = 8;
   static constexpr std::size_t kMaxRemembered = 16'384;
@@ -43,7 +44,7 @@ class ShortfallBoard {
 
   // After kArrived, an order may have its funds, and is worth another attempt.
   enum class Progress : std::uint8_t { kUnderWay, kArrived, kFailed };
-  // Whether a search that began before the shortfall may refuse it.
+  // kRecent accepts the result of a recent fetch that found nothing; kFresh starts a new fetch.
   enum class Search : std::uint8_t { kRecent, kFresh };
 
   // Whether the partition map has other clusters.
@@ -59,7 +60,7 @@ class ShortfallBoard {
   // Returns the id of the fetch to wait for. At a limit the id is 0, whose progress is kFailed.
   [[nodiscard]] std::uint64_t Post(std::uint64_t account, std::uint32_t asset, std::int64_t units,
                                    std::int64_t now_ns, Search search = Search::kRecent);
-  // A search that began before `fresh_after_ns` does not count as failed.
+  // A fetch that found nothing counts as kArrived if it was taken before `fresh_after_ns`.
   [[nodiscard]] Progress ProgressOf(std::uint64_t id, std::int64_t now_ns,
                                     std::int64_t fresh_after_ns = 0);
   // This cluster has opened a transfer, or has ended one. Call it from one loop only.

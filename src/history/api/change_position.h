@@ -1,4 +1,4 @@
-// The position under which history files a StoredChange.
+// The log position in the key of a StoredChange.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,8 @@
 
 namespace lockstep {
 
-// The later parts of a CancelAll are spread over entries, and share them with other due work. They
-// are filed together under a negative position, with kDueWorkIndex.
+// A large CancelAll continues in later entries, which also hold other due work. History stores all
+// these later parts under one negative position, with the command index kDueWorkIndex.
 [[nodiscard]] constexpr std::int64_t PositionOfLaterParts(const RequestId& id) {
   return static_cast<std::int64_t>(id.high ^ id.low) | INT64_MIN;
 }

@@ -2,8 +2,9 @@
 // trade.
 //
 // The order's id is derived from the event alone, so every node and the user data stream agree on
-// it. The id is even, lies between 2^52 and 2^53, and contains the second of the closing. A client
-// that pages on with id + 1 thereby names the place to resume at, although later ids are smaller.
+// it. The id is even, lies between 2^52 and 2^53, and encodes the second of the closing. When a
+// client asks for the next page with id + 1, history resumes at that time, even though the ids of
+// later ordinary orders are smaller.
 // Since rules 9, the engine gives the trade an ordinary trade id. An older trade has the order's id.
 // Threads: pure.
 #pragma once
@@ -19,7 +20,6 @@ namespace lockstep {
 // second get the same id with a probability of 2^-19.
 [[nodiscard]] std::uint64_t ClosingIdOf(std::int64_t time_ns, std::int64_t log_position,
                                         std::uint64_t number);
-// Whether `id` is in the range of the closings' ids.
 [[nodiscard]] bool IsClosingId(std::uint64_t id);
 // The start of the second that `id` contains. Requires IsClosingId(id).
 [[nodiscard]] std::int64_t SecondOfClosingNs(std::uint64_t id);

@@ -199,7 +199,7 @@ struct StoredTransfer {
   std::int64_t time_ns = 0;  // when the transfer was sent
   // SENT: in flight. FINISHED: the other wallet was credited. RETURNED: the transfer was rejected.
   sbe::TransferState::Value state = sbe::TransferState::NONE;
-  std::uint16_t timeline_tag = 0;  // 0: the log had lost nothing
+  std::uint16_t timeline_tag = 0;  // with `number`, unique after a loss of log entries; 0: no loss
 
   friend bool operator==(const StoredTransfer&, const StoredTransfer&) = default;
 };
@@ -294,7 +294,7 @@ enum class PriceSeries : std::uint8_t { kTrades, kMark, kIndex, kPremium };
 // A row's id, and its number among the rows that share the id.
 using RowPlace = std::pair<std::uint64_t, std::uint32_t>;
 
-// The rows that one query steps over at most, while history's writes and other queries wait.
+// The max rows that one query steps over, because history's writes and other queries must wait.
 inline constexpr std::size_t kRowsPerStep = 2'000;
 
 // The inclusive bounds of a query. With a lower bound the query returns the oldest `limit` rows
@@ -319,7 +319,7 @@ enum class OpenSelection : std::uint8_t { kSpot, kLists, kContract, kConditional
 struct OpenQuery {
   AccountId account;
   OpenSelection selection = OpenSelection::kSpot;
-  std::optional<SymbolId> symbol = std::nullopt;  // empty: all symbols. kLists requires that
+  std::optional<SymbolId> symbol = std::nullopt;  // empty: all symbols; must be empty for kLists
 
   [[nodiscard]] bool Selects(const StoredOrder& order) const {
     using enum OpenSelection;
@@ -348,7 +348,6 @@ class HistoryView {
   // reached. kIoError, kCorruption, kUnimplemented: a row is unreadable. Check after the last call.
   [[nodiscard]] virtual Status status() const = 0;
 
-  // The ledger and the payments (books.h).
   [[nodiscard]] virtual const BooksView& books() const = 0;
 
   // Also finds the order of a closing.
@@ -457,7 +456,7 @@ class HistoryView {
       SymbolId symbol, CandleInterval period, const HistoryRange& range,
       std::int64_t now_ns) const = 0;
 
-  // These two approach a deep page over several queries. Each call lowers `range.skip` by
+  // These two skip to a distant page in steps, one per query. Each call lowers `range.skip` by
   // kRowsPerStep, and `range` still selects the same page. They return false, and change nothing,
   // once the page is near enough to read.
   [[nodiscard]] virtual bool SkipIncomes(AccountId /*account*/, std::optional<SymbolId> /*symbol*/,

@@ -32,8 +32,8 @@ void MergeRange(std::vector<Row>& rows, const std::vector<Row>& more, const Hist
 // `read(source, range)` returns one source's page, sorted by `key`. At equal keys, earlier sources
 // come first. Requires range.skip == 0.
 //
-// Cost: O(sources + limit × log sources) rows. Each source first gives its even share of the
-// page, and gives more only while the page takes all that the source has given.
+// Cost: O(sources + limit × log sources) rows. The first read asks each source for an even share of
+// the page. A source is read again only if all its rows so far are on the page.
 template <class Row, class Key, class Read>
 std::vector<Row> MergeSources(std::size_t sources, const HistoryRange& range, Key Row::* key,
                               const Read& read) {
@@ -47,7 +47,7 @@ std::vector<Row> MergeSources(std::size_t sources, const HistoryRange& range, Ke
   std::vector<std::pair<std::size_t, Row*>> chosen;  // with their sources
   HistoryRange share = range;
   share.limit = 0;
-  // A source that once gave a row too many, or too few, never has more for the page.
+  // A source has no more to add once one of its rows misses the page, or it returns too few rows.
   for (std::vector<std::size_t> taken(sources);
        share.limit < range.limit && std::ranges::max(taken) == share.limit;) {
     const std::size_t given = share.limit;

@@ -81,7 +81,6 @@ class RowBlock {
   }
   // The index of the first row at or after `key`; the number of rows if there is none.
   [[nodiscard]] std::size_t LowerBound(std::string_view key) const;
-  // The value of the row with this key.
   [[nodiscard]] std::optional<std::string_view> Find(std::string_view key) const {
     const std::size_t index = LowerBound(key);
     return index < rows_.size() && rows_[index].key == key ? std::optional(rows_[index].value)

@@ -1,8 +1,7 @@
 // Turns the events of perpetual contracts into rows: income, funding, candles of the mark price,
 // index price and premium, open interest, order indexes, margin changes and closings.
 //
-// The current candles are kept in memory, and loaded at a contract's first mark price after
-// startup.
+// The current candles stay in memory. They load at a contract's first mark price after startup.
 // Threads: one.
 #pragma once
 

@@ -45,8 +45,8 @@ class GroupPacker {
  private:
   struct Group {
     OrderId first;
-    std::uint8_t room = 0;    // for further orders
-    std::uint8_t writes = 0;  // that have changed it
+    std::uint8_t room = 0;    // how many more orders fit
+    std::uint8_t writes = 0;  // how many writes have changed the group
     std::string open;         // the block of open orders; empty: the group has ended
   };
 
@@ -58,7 +58,7 @@ class GroupPacker {
   void Dissolve(const Series& series, Group& group, RowBatch& rows);
   [[nodiscard]] std::span<const RowBlock::Row> OpenOrdersOf(const Group& group);
 
-  std::map<Series, std::vector<Group>> groups_;  // each series' are sorted, and it has at least one
+  std::map<Series, std::vector<Group>> groups_;  // no vector is empty; each is sorted
   RowBlock unpacked_;
   BlockBuilder open_;
   BlockBuilder closed_;

@@ -3,7 +3,7 @@
 //
 // The ledger opens with rules 8. The engine posts the opening balances as of the end of the log entry
 // that activates them, so only the fills of later entries are booked.
-// Cost: a batch gets one row for each account and 64 entries.
+// Cost: a batch gets one database row per account, and another for every 64 ledger entries.
 // Threads: one.
 #pragma once
 

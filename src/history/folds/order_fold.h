@@ -42,7 +42,7 @@ class OrderFold {
   // Adds the rows of all changed orders to `rows`, and updates the open orders. Call this at the end
   // of a log entry. Returns how many closed orders it has packed into groups.
   std::size_t Finish(const std::function<bool(SymbolId)>& may_group, RowBatch& rows);
-  // Turns the symbol's open orders into single rows. Call Finish first.
+  // Turns the symbol's grouped open orders into single rows. Call Finish first.
   void Ungroup(SymbolId symbol, RowBatch& rows) { groups_.Dissolve(symbol, rows); }
 
   // The states that wait for Finish, oldest first. ChangeOf reads one of them.

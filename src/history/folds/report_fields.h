@@ -14,7 +14,6 @@ namespace lockstep {
 // Sets `order` to its state after the report, except for its ids and client order ids. SBE data
 // fields can be read only once and in order, so the caller reads them afterwards.
 void ReadState(sbe::ExecutionReport& report, StoredOrder& order);
-// The same, for a caller that has read the report's attributes already.
 void ReadState(sbe::ExecutionReport& report, const OrderAttributes& attributes, StoredOrder& order);
 
 [[nodiscard]] StoredOrderList OrderListOf(sbe::OrderListReport& report);
@@ -29,7 +28,6 @@ void ReadState(sbe::ExecutionReport& report, const OrderAttributes& attributes, 
 // which give the match no id.
 [[nodiscard]] std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report);
 
-// The fill in a TRADE report.
 [[nodiscard]] StoredFill FillOf(sbe::ExecutionReport& report);
 [[nodiscard]] StoredFill FillOf(sbe::ExecutionReport& report, const OrderAttributes& attributes);
 

@@ -74,7 +74,6 @@ void EncodeNumber(std::uint64_t number, std::string& out);
 [[nodiscard]] Status DecodeClientId(std::string_view bytes, StoredClientId& id);
 [[nodiscard]] Status DecodeNumber(std::string_view bytes, std::uint64_t& number);
 
-// Whether an order with this status can still trade.
 [[nodiscard]] constexpr bool IsOpenStatus(sbe::OrderStatus::Value status) {
   return status == sbe::OrderStatus::NEW || status == sbe::OrderStatus::PARTIALLY_FILLED ||
          status == sbe::OrderStatus::PENDING_NEW;

@@ -37,7 +37,6 @@ class CandleRows {
   bool SeekToLast();
   bool Next();
 
-  // The current candle.
   [[nodiscard]] const Candle& candle() const { return candle_; }
   [[nodiscard]] Status status() const;
 

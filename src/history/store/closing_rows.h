@@ -34,8 +34,8 @@ struct MixedPage {
   HistoryRange others;  // selects the ordinary rows
 };
 
-// `range.from_id` may be a closing's id, that id + 1, or an ordinary id. The page of an ordinary id
-// starts right after the last row with a smaller one, so a client that pages on misses no closing.
+// `range.from_id` may be a closing's id, that id + 1, or an ordinary id. For an ordinary id, the
+// page starts right after the last row with a smaller id, so that paging skips no closing.
 [[nodiscard]] Result<MixedPage> ReadMixedPage(const HistoryStore& store, AccountId account,
                                               SymbolId symbol, MixedList list,
                                               const HistoryRange& range);

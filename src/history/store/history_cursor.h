@@ -40,7 +40,7 @@ class HistoryCursor {
   struct Source {
     std::unique_ptr<RowSource> rows;
     bool has_row = false;
-    bool is_at_key = false;  // at the current key; otherwise it waits at its next row
+    bool is_at_key = false;  // false: the source is already at its next row, or has none
   };
 
   bool SeekAll(bool is_forward, std::string_view key);

@@ -1,7 +1,9 @@
 // The retention rules: which rows stay in a store that has a retention period.
 //
 // RocksDB consults the filter for each row during compaction, so nothing has to scan for old rows.
-// Some rows are always kept: open orders with their client ids, transfers, open interest, candles of a minute or longer, and each symbol's newest trade with its candle, which market data needs after a restart.
+// Some rows are always kept: open orders with their client ids, transfers, open interest, candles
+// of a minute or longer, and each symbol's newest trade with its candle, which market data needs
+// after a restart.
 //
 // Threads: KeptRows is immutable once published. Any thread may use KeptRowsFilter.
 #pragma once

@@ -27,31 +27,31 @@ namespace lockstep {
 
 // The first byte of each key. A RowBatch's tables must sort after the blocks, which use 'A' to '^'.
 enum class HistoryTable : char {
-  kSegmentFiles = '#',     // file number
-  kOrderGroups = '_',      // account, symbol, first order id; for a block of closed orders, its own
-  kOpenGroups = '`',       // account, symbol, first order id
-  kAggregateTrades = 'a',  // symbol, aggregate trade id
-  kModifications = 'b',    // account, symbol, order id, execution id
-  kClientIds = 'c',        // account, symbol, client order id
-  kMarginChanges = 'd',    // account, symbol, direction, log position, command index
-  kAmendments = 'e',       // account, symbol, order id, execution id
-  kFills = 'f',            // account, symbol, trade id, order id
-  kFillsOfOrders = 'g',    // account, symbol, order id, trade id
-  kChanges = 'h',          // account, symbol, log position, command index, order id
-  kIncomes = 'i',          // account, symbol, kind, log position, number in the entry
-  kContractOrders = 'j',   // account, symbol, list, order id
-  kCandles = 'k',          // symbol, series and base interval, open time
-  kExportChanges = 'l',    // symbol, log position, number
-  kMeta = 'm',             // a name; for gaps: name, first log position
-  kClosings = 'n',         // account, symbol, kind, log position, number in the entry
-  kOrders = 'o',           // account, symbol, order id
-  kOpenOrders = 'p',       // account, symbol, order id
-  kStagedOrders = 'q',     // symbol, account, order id
-  kOrderLists = 'r',       // account, symbol, list id
-  kListClientIds = 's',    // account, symbol, client id of the list
-  kTrades = 't',           // symbol, trade id
-  kFundings = 'u',         // symbol, time
-  kPreventedMatches = 'v',     // account, symbol, match id, order id
+  kSegmentFiles = '#',      // file number
+  kOrderGroups = '_',       // account, symbol, first order id; a closed block adds its own first id
+  kOpenGroups = '`',        // account, symbol, first order id
+  kAggregateTrades = 'a',   // symbol, aggregate trade id
+  kModifications = 'b',     // account, symbol, order id, execution id
+  kClientIds = 'c',         // account, symbol, client order id
+  kMarginChanges = 'd',     // account, symbol, direction, log position, command index
+  kAmendments = 'e',        // account, symbol, order id, execution id
+  kFills = 'f',             // account, symbol, trade id, order id
+  kFillsOfOrders = 'g',     // account, symbol, order id, trade id
+  kChanges = 'h',           // account, symbol, log position, command index, order id
+  kIncomes = 'i',           // account, symbol, kind, log position, number in the entry
+  kContractOrders = 'j',    // account, symbol, list, order id
+  kCandles = 'k',           // symbol, series and base interval, open time
+  kExportChanges = 'l',     // symbol, log position, number
+  kMeta = 'm',              // a name; for gaps: name, first log position
+  kClosings = 'n',          // account, symbol, kind, log position, number in the entry
+  kOrders = 'o',            // account, symbol, order id
+  kOpenOrders = 'p',        // account, symbol, order id
+  kStagedOrders = 'q',      // symbol, account, order id
+  kOrderLists = 'r',        // account, symbol, list id
+  kListClientIds = 's',     // account, symbol, client id of the list
+  kTrades = 't',            // symbol, trade id
+  kFundings = 'u',          // symbol, time
+  kPreventedMatches = 'v',  // account, symbol, match id, order id
   kPreventionsOfOrders = 'w',  // account, symbol, order id, match id
   kTransfers = 'x',            // account, length and name of the other cluster, number
   kOpenInterests = 'y',        // symbol, start of the five minutes
@@ -164,8 +164,7 @@ class HistoryKey {
   static HistoryKey OfClosings(AccountId account, SymbolId symbol, ClosingKind kind);
   static HistoryKey OfMarginChanges(AccountId account, SymbolId symbol, MarginDirection direction);
   static HistoryKey OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list);
-  // The key prefix of an account's transfers to another cluster. Requires cluster.size() <=
-  // kMaxClusterNameBytes.
+  // The prefix of an account's transfers to a cluster, whose name must fit kMaxClusterNameBytes.
   static HistoryKey OfTransfersTo(AccountId account, std::string_view cluster);
   static HistoryKey OfStagedOrder(SymbolId symbol, AccountId account, OrderId order_id);
   static HistoryKey OfMeta(std::string_view name);

@@ -48,7 +48,6 @@ struct ChangedOrder {
 
 class OpenOrderIndex {
  public:
-  // Reads the store's open orders.
   [[nodiscard]] Status Load(const HistoryStore& store);
 
   [[nodiscard]] bool Contains(AccountId account, SymbolId symbol, OrderId order_id) const;

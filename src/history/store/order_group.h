@@ -53,7 +53,7 @@ class StoredGroup {
 
   // Returns the order's record, which is valid until the next Collect.
   [[nodiscard]] Result<std::optional<std::string_view>> Find(std::string_view order_key);
-  // Fills `rows` with all orders that have not expired, sorted. They are valid as long.
+  // Fills `rows` with all orders that have not expired, sorted. Valid until the next Collect.
   [[nodiscard]] Status ReadAll(std::vector<RowBlock::Row>& rows);
 
  private:

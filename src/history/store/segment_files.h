@@ -23,7 +23,7 @@
 
 namespace lockstep {
 
-// Stands in the row of a block that is in a segment.
+// The value that RocksDB stores for a block that is in a segment.
 struct BlockReference {
   static constexpr std::uint32_t kVersion = 2;  // a block begins with 1
 

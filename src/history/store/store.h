@@ -47,8 +47,7 @@ class HistoryStore {
   HistoryStore(const HistoryStore&) = delete;
   HistoryStore& operator=(const HistoryStore&) = delete;
 
-  // Writes all rows or none. Requires sorted rows. After an error the same rows may be written
-  // again.
+  // Writes all rows or none. Requires sorted rows. After an error, the caller may retry them.
   [[nodiscard]] Status Write(const RowBatch& rows);
   // Like Write, but ingests the rows as a file, and appends their closed orders to a segment file. For
   // a very large batch this is a quarter of the work; for a small one it would only add a file to
@@ -129,13 +128,13 @@ class HistoryStore {
   std::unique_ptr<rocksdb::DB> db_;    // null if reopening failed
   SegmentFiles segments_;
   std::string segment_;  // reused buffer
-  // The keys of the open blocks. They only save a seek: an order that they miss is still found.
+  // The keys of the groups' open blocks. Only a shortcut: Get finds an order without them too.
   std::set<std::string, std::less<>> open_groups_;
   // What Get read last. A query often looks up neighbouring orders.
   mutable RowBlock last_block_;
   mutable RowBlock last_open_block_;
   mutable StoredGroup last_group_{segments_};
-  mutable std::uint64_t last_sequence_ = 0;  // of the snapshot that it read, + 1; 0: none
+  mutable std::uint64_t last_sequence_ = 0;  // the last read's snapshot sequence + 1; 0: none
   UnwrittenRows* unwritten_ = nullptr;
 };
 

@@ -1,5 +1,5 @@
-// The rows of the batch that history has not written yet. While a HistoryStore shows them, its reads
-// give what they would give after the write.
+// The rows of the batch that history has not written yet. After HistoryStore::Show, reads return
+// the same results as they would after the write.
 //
 // Deletions are left out, because no query reads a table whose rows are deleted.
 // Threads: the history thread, between two log entries.

@@ -86,8 +86,7 @@ class Stream {
   // Flushes pending data, because the symbol is migrating and another cluster may send next.
   virtual void OnFreeze() {}
 
-  // A replayed entry or an image has advanced the book to `symbol_sequence`, with nothing to
-  // publish.
+  // A replayed entry or an image has advanced the book to `symbol_sequence`. Nothing is published.
   virtual void OnSilentAdvance(std::uint64_t /*symbol_sequence*/) {}
 
  protected:

@@ -138,7 +138,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   MarketList spot_;
   MarketList contracts_;
   std::unordered_map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // by name
-  // The subscriptions that a new symbol concerns, by its name. Those to all symbols are under "".
+  // The subscriptions to attach when a symbol is listed, by symbol name; "": all-symbols streams.
   std::map<std::string, std::set<Subscription*>> awaiting_symbol_;
   std::map<Owner, std::vector<std::string>> names_of_;
 };

@@ -14,7 +14,7 @@
 
 namespace lockstep {
 
-// If two versions of a symbol's ticker are equal, its messages differ only in the time.
+// Two ticker messages of a symbol with equal versions differ only in their time.
 struct TickerVersion {
   std::uint64_t last_trade_id = 0;
   std::uint64_t trade_count = 0;

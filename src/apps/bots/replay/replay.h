@@ -28,8 +28,7 @@ struct ReplayMarket {
   }
 };
 
-// Finds an event's order in a map keyed by tape id. A replay's client order ids are the tape ids in
-// decimal.
+// Finds an event's order in a map keyed by tape id. The client order id is the tape id in decimal.
 template <class Orders>
 [[nodiscard]] auto FindOrder(Orders& orders, const OrderEvent& event) {
   std::int64_t id = 0;
@@ -70,7 +69,6 @@ class Replay {
   [[nodiscard]] virtual Status OnEvent(const TapeEvent& event) = 0;
   // Called at the end of the tape. Waits for the last responses.
   [[nodiscard]] virtual Status Finish() = 0;
-  // Adds the replay's own counts to `report`.
   virtual void Report(ReplayReport& report) const = 0;
 };
 
@@ -81,7 +79,6 @@ struct ReplayOptions {
   std::function<void(double, std::uint64_t)> on_progress = nullptr;
 };
 
-// A summary of the whole tape.
 struct TapeSummary {
   std::uint64_t rows = 0;
   std::int64_t highest_price_ticks = 0;

@@ -45,7 +45,7 @@ class JsonApi {
     return Call(EndpointOf(row).method, EndpointOf(row).path, std::move(parameters), response);
   }
 
-  // From now on each request carries the newest log point, beginning with this one or none.
+  // From now on, each request carries the last log point seen, at first `point` (may be empty).
   void WitnessFrom(std::string point) {
     is_witness_ = true;
     point_ = std::move(point);

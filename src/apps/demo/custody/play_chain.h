@@ -28,7 +28,7 @@ inline constexpr std::string_view kPlayChainFile = "play-chain.db";
 inline constexpr std::string_view kPlayReserve = "play-reserve";
 
 struct PlayTransfer {
-  std::string id;  // of a deposit: the transaction's; of a payment: the withdrawal's
+  std::string id;  // a deposit's transaction id, or a payment's withdrawal id
   std::string address;
   std::string asset;
   std::string amount;
@@ -42,19 +42,19 @@ class PlayChain {
 
   [[nodiscard]] static Result<PlayChain> Open(const std::string& path, IfMissing if_missing);
 
-  // Identifies this wallet's record of payments to the exchange.
+  // The claimant number under which this wallet claims withdrawals at the exchange.
   [[nodiscard]] const std::string& claimant() const { return claimant_; }
   [[nodiscard]] Result<bool> HoldsFunds();
 
   [[nodiscard]] Result<std::string> NewAddress();
   [[nodiscard]] Result<std::vector<PlayTransfer>> UnreportedDeposits();
   [[nodiscard]] Status MarkReported(const std::string& deposit);
-  // Stores what the exchange could forget: a payment's account, and a log point that includes it.
+  // Stores a payment's account and a log point that includes it, in case the exchange loses data.
   [[nodiscard]] Status NotePayment(const PlayTransfer& payment, const std::string& point);
   // Empty if there is none.
   [[nodiscard]] Result<std::string> LastPoint();
   // Returns the transaction id, or nullopt if the address is not a play address. A withdrawal
-  // always gets the same result. An error means "not yet".
+  // always gets the same result. After an error, try again later.
   [[nodiscard]] Result<std::optional<std::string>> PayOnce(const PlayTransfer& withdrawal);
 
   // Creates play money at an address, and returns the transaction id.

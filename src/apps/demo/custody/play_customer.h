@@ -15,8 +15,7 @@ namespace lockstep {
 // the exchange owes. May be repeated.
 [[nodiscard]] Status SetUpPlayNetwork(JsonApi& admin, JsonApi& customer, PlayChain& chain);
 
-// Sends this much USDT to the customer's deposit address, and requests a withdrawal of the same
-// amount.
+// Sends `amount` USDT to the customer's deposit address, and requests to withdraw that amount.
 [[nodiscard]] Status DepositAndWithdraw(JsonApi& customer, PlayChain& chain,
                                         std::string_view amount);
 

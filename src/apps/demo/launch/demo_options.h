@@ -11,7 +11,7 @@ struct DemoOptions {
   std::string directory = "lockstep-demo";
   bool keeps_data = false;
   double seconds = 0;  // 0: until stopped
-  // Unset: the first free port from the usual one. 0: any free port.
+  // Unset: the first free port at or above the default one. 0: any free port.
   std::optional<std::uint16_t> port;
   std::optional<std::uint16_t> sbe_port;
   std::optional<std::uint16_t> fix_order_port;

@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-// Has the admin key of `keys_directory`.
+// Returns a client that signs with the admin key in `keys_directory`.
 [[nodiscard]] AdminClient DemoAdminClient(const std::string& http_address,
                                           const std::string& keys_directory);
 

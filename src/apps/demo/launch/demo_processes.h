@@ -47,7 +47,7 @@ class DemoProcesses {
   // Waits until the process has printed a line that begins with "ready".
   [[nodiscard]] Status AwaitReady(const std::string& name);
   [[nodiscard]] Status StartAndAwait(const std::string& name, const DemoCommand& command);
-  // Polls `is_done` for up to two minutes. `what` completes "gave up waiting for".
+  // Polls `is_done` for up to two minutes. The error then reads "gave up waiting for `what`".
   [[nodiscard]] Status Await(std::string_view what, const std::function<bool()>& is_done) const;
 
   // Returns a process that has exited by itself since the last call; null: there is none.

@@ -1,5 +1,5 @@
-// Measures a failover as a trader sees it. The drill sends one order after another through the
-// Binance API while the leader is killed, and then compares its acknowledgements with the records.
+// Measures a failover as a trader sees it. The drill sends orders through the Binance API while the
+// leader is killed, then checks that the exchange has recorded each acknowledged order once.
 #pragma once
 
 #include <cstddef>

@@ -22,7 +22,7 @@ namespace lockstep::setup {
 [[nodiscard]] std::string FeedKeyName(const PlannedMarket& market, std::size_t feed);
 // The names of the API keys that the layout's services need.
 [[nodiscard]] std::vector<std::string> ServiceKeyNames(const Layout& layout);
-// What a host must remain, because its data belongs to that role.
+// The host's role, such as "member 1 of B". The host must keep it, because its data belongs to it.
 [[nodiscard]] std::string BundleRoleOf(const Layout& layout, const PlannedHost& host);
 
 struct FeedSecret {
@@ -52,7 +52,7 @@ class BundleMaker {
  private:
   struct HostSecrets {
     PemPair tls;
-    std::string trusted;  // ca.pem, to which an operator may have added
+    std::string trusted;  // ca.pem, with any certificates that an operator has added
     FeedSecret feed;
     BackupKeys backup;
     Generations generations;

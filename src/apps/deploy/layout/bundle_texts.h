@@ -30,12 +30,12 @@ inline constexpr char kNamedEndpointMark[] = "#Named ";
 // For wg-quick. `keys` has all hosts by name; only the private key of `own` is written.
 [[nodiscard]] std::string WireGuardText(const Layout& plan, const PlannedHost& own,
                                         const std::map<std::string, TunnelKeys>& keys);
-// The members in an earlier WireGuardText whose addresses the new one does not use.
+// Returns the members' peer sections in `old_text` whose tunnel addresses `new_text` does not use.
 [[nodiscard]] std::string FormerPeersIn(std::string_view old_text, std::string_view new_text);
 [[nodiscard]] std::string PeerFinderScript();
 [[nodiscard]] std::string PeerFinderUnit();
 [[nodiscard]] std::string FirewallText(const Layout& plan);
-// Reads the file of `edge_certificate`.
+// Reads the certificate file that `plan.edge_certificate` names.
 [[nodiscard]] std::string PrometheusText(const Layout& plan);
 
 // Drop-in files for systemd units.

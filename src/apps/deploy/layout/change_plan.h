@@ -25,7 +25,7 @@ struct ChangeStep {
     kStopNode,  // of a host that is being replaced, and may be dead
     kRetire,    // stops all that is left on such a host
     kAdmin,
-    kRevokeKeys,  // the predecessors of a service key
+    kRevokeKeys,  // revokes the older keys that `service_key` replaces
   };
 
   Kind kind = Kind::kAdmin;
@@ -35,11 +35,11 @@ struct ChangeStep {
   std::vector<std::string> starts{};  // units
   std::vector<std::string> restarts{};
   std::vector<std::string> stops{};
-  bool interrupts_node = false;  // so the other members must have a majority
-  bool ends_move = false;        // a cluster of one gains its members, which must have a copy
-  bool awaits_node = false;      // the next step needs it to serve
-  std::string fenced_by{};       // for a member that a move has left behind: the promoted host
-  bool must_stop = false;        // because this change ends that fence
+  bool interrupts_node = false;  // the other members must then form a majority
+  bool ends_move = false;        // a promoted standby gains members, which must copy it first
+  bool awaits_node = false;      // wait until the node serves before the next step
+  std::string fenced_by{};       // for an old member after a move: the promoted standby
+  bool must_stop = false;        // stopping must succeed: `fenced_by` can no longer fence it
   AdminWords words{};
   std::string service_key{};  // its name
 

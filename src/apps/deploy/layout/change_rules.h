@@ -14,7 +14,7 @@ namespace lockstep::setup {
 
 struct Change {
   const Layout& layout;
-  const Layout& applied;  // bundles may be ahead of it, after an interruption
+  const Layout& applied;  // after an interruption, some bundles may be newer than this
   const ExchangeDirectory& exchange;
 };
 

@@ -15,12 +15,12 @@
 
 namespace lockstep::setup {
 
-// The layout that was last applied. A directory of `init` with options has none at first.
+// The layout that was last applied. Missing at first if `cluster init` used options, not a file.
 inline constexpr char kAppliedLayout[] = "applied.toml";
 inline constexpr char kServiceKeysFolder[] = "/service-keys";
 inline constexpr char kUnstoppedFolder[] = "/unstopped";
 inline constexpr char kCoordinatorKeyName[] = "coordinator";
-// With separate duties, the commands that work from this directory sign with a program's key.
+// With separate duties, the set-up commands sign with this service key instead of the operator's.
 inline constexpr char kSetupKeyName[] = "setup";
 
 using BundlesByHost = std::map<std::string, HostBundle>;
@@ -33,7 +33,7 @@ struct ServiceKey {
   std::string secret;
   std::int64_t generation = 1;
   bool has_predecessors = false;  // the user's older keys may still work
-  bool relays = false;            // it has RELAY
+  bool relays = false;            // the key has the RELAY role
 };
 
 // The contents of backup.key: the newest key, and then the earlier ones.
@@ -45,26 +45,25 @@ struct BackupKeys {
 struct ExchangeDirectory {
   std::string id;
   PemPair authority;
-  // What a new host gets: the Auth service's first files.
+  // The Auth service's master key and first records, which each new host gets.
   TextsByName shared;
   std::map<std::string, ServiceKey> service_keys;  // by name
   BundlesByHost bundles;
-  BundlesByHost former;  // of the nodes that a move leaves behind; see SettleMoves
-  // Such members that `apply` could not stop, each with the promoted host that fences it.
+  BundlesByHost former;  // the old members' bundles after a move; see SettleMoves
+  // The old members that `apply` could not stop, each with the promoted host that fences it.
   TextsByName unstopped;
 
   // Returns null if the key must be created, or be replaced to reach that generation.
   [[nodiscard]] const ServiceKey* FindServiceKey(const std::string& name,
                                                  std::int64_t generation) const;
-  // During a rotation, only some hosts have them.
+  // During a rotation, only some hosts have the newest keys.
   [[nodiscard]] BackupKeys NewestBackupKeys() const;
-  // A layout that does not mention separate duties or whole responses gets what the hosts have, and
-  // no layout gains limits. If
-  // `wanted` changes the Coordinators' roles, their key becomes outdated, so that it is replaced before
-  // any node restarts.
+  // Where a layout omits `separate_duties` or `whole_responses`, uses the hosts' current setting.
+  // Hosts without the limits of rules 10 stay without them. If `wanted` changes the Coordinators'
+  // roles, marks their key as outdated, so that the key is replaced before any node restarts.
   void SettleDefaults(Layout& applied, Layout& wanted);
-  // A cluster moves if `wanted` makes its standby member 0. Tells `wanted` how often each cluster has
-  // moved, and takes the bundles of the earlier members out of `bundles`: such a host counts as new.
+  // A cluster "moves" when a layout makes its standby member 0. Counts each cluster's moves into
+  // `wanted`. The old members go from `bundles` to `former`, so that they count as new hosts.
   void SettleMoves(Layout& wanted);
   // Whether the host is to be member 0, but still has the standby's settings.
   [[nodiscard]] bool IsMovingTo(const Layout& wanted, const PlannedHost& host) const;

@@ -35,8 +35,8 @@ inline constexpr char kNodeUnit[] = "lockstep-node";
 inline constexpr char kAuthUnit[] = "lockstep-auth";
 inline constexpr char kBackupUnit[] = "lockstep-backup";
 
-// Where the host's Auth service has its records. In format 1, the first host has kInFile, and the
-// others run no service.
+// Where the host's Auth service keeps its records. In bundles of format 1, the first host has
+// kInFile, and the others run no Auth service.
 enum class BundledAuth : std::uint8_t { kNone, kInFile, kInLog };
 
 struct BundleFile {
@@ -59,11 +59,11 @@ struct HostBundle {
   std::string site_address;
   std::string tunnel_network;
   TextsByName files;
-  std::string cluster{};  // the node's; empty: there is none, or the format is 1
+  std::string cluster{};  // the node's cluster; empty without a node, and in format 1
   Generations secrets{};
-  // 1: feed.secret has the old key and then the new one; 2: the reverse; 0: it has one key.
+  // Rotation of feed.secret. 1: the old key, then the new one; 2: the reverse; 0: only one key.
   std::int64_t feed_stage = 0;
-  std::int64_t moves = 0;  // of the node's cluster, when the host got its role
+  std::int64_t moves = 0;  // PlannedCluster::moves when the host got its role
 
   [[nodiscard]] bool HasNode() const { return files.contains(kBundledSettings); }
   [[nodiscard]] BundledAuth auth() const;

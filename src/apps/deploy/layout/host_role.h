@@ -16,7 +16,7 @@ struct HostRole {
   std::int64_t moves = 0;
 };
 
-// kInvalidArgument. With `before_promotion`, the standby need not have been promoted yet.
+// kInvalidArgument: refused. With `before_promotion`, the standby need not have been promoted yet.
 [[nodiscard]] Status CheckRole(const HostRole& installed, const HostRole& wanted,
                                const std::string& data_directory, bool before_promotion);
 

@@ -1,6 +1,6 @@
 // An exchange's hosts, clusters, services and markets, validated. Nothing here resolves a name.
 //
-// Errors: kInvalidArgument. A member `where` is "FILE:LINE: ", or empty, and starts such a message.
+// Errors: kInvalidArgument. A message starts with the `where` field: "FILE:LINE: ", or empty.
 #pragma once
 
 #include <toml++/toml.h>
@@ -45,7 +45,7 @@ struct PlannedHost {
   static constexpr int kStandby = -1;
 
   std::string name;          // the name or address that clients use
-  std::string site_address;  // the one that hosts at the same site use; by default `name`
+  std::string site_address;  // used within the host's site; by default `name`
   std::string where{};
   std::string cluster{};  // empty: the host has no node
   int member = 0;
@@ -81,7 +81,7 @@ struct PlannedCluster {
   std::string offsite_store{};  // empty: none
   std::optional<PlannedBackup> backup{};
   toml::table settings{};  // sections of node.toml
-  std::int64_t moves = 0;  // how often a standby has become member 0; the bundles say that
+  std::int64_t moves = 0;  // how often a standby has become member 0; read from the bundles
 };
 
 struct PlannedFeed {
@@ -103,7 +103,7 @@ struct PlannedMarket {
   [[nodiscard]] std::string Symbol() const { return terms.Symbol() + (IsContract() ? ".P" : ""); }
 };
 
-// A higher number asks for new secrets of that kind.
+// Raising a number makes `cluster apply` replace the secrets of that kind.
 struct Generations {
   std::int64_t certificates = 1;
   std::int64_t wireguard = 1;
@@ -117,10 +117,12 @@ struct Layout {
   bool has_jumbo_frames = false;
   bool is_closed = false;
   bool is_strict = true;  // has the stricter defaults of a new installation
-  // Nullopt: the file does not say. A new exchange then goes by is_strict, and an old one stays as it is.
+  // Nullopt in these two: not in the file. A new exchange then follows is_strict, and an existing
+  // one keeps its setting.
   std::optional<bool> separate_duties;
-  std::optional<bool> whole_responses;  // likewise
-  bool has_limits_of_rules_10 = true;   // false: the hosts were set up without them, and stay so
+  std::optional<bool> whole_responses;
+  // False: the hosts were set up without these limits, and do not get them.
+  bool has_limits_of_rules_10 = true;
   bool encrypts_backups = true;
   bool allows_tls12 = false;
   std::int64_t idle_timeout_s = 0;              // 0: the default
@@ -149,8 +151,8 @@ struct Layout {
   Status AddCluster(PlannedCluster cluster, std::size_t members);
   // Adds a node to the last cluster. A host is written NAME or NAME=SITE_ADDRESS.
   Status AddNode(std::string_view text, int member, const std::string& line);
-  // Each move mirrors the tunnel addresses, so the standby keeps its own when it becomes member 0,
-  // and the new members' differ from the old members'.
+  // Each move reverses the order of the tunnel addresses. So the standby keeps its address when it
+  // becomes member 0, and the new members get other addresses than the old ones.
   void SetMoves(PlannedCluster& cluster, std::int64_t moves);
   // Adds the host unless it is known. The pointer lasts until the next addition.
   [[nodiscard]] Result<PlannedHost*> HostNamed(std::string_view text, const std::string& line);
@@ -174,7 +176,7 @@ struct InitOptions {
 // The result is safe in a file name, in a certificate and in every file of a bundle.
 [[nodiscard]] Result<std::string> ParseRemoteHost(std::string_view text);
 [[nodiscard]] bool IsIpAddress(const std::string& host);
-// Also requires that the text needs no escapes in TOML or in a unit.
+// Whether the text is a store's location, and needs no escapes in TOML or in a systemd unit.
 [[nodiscard]] bool IsStoreLocation(std::string_view text);
 
 }  // namespace lockstep::setup

@@ -13,7 +13,8 @@ namespace lockstep::setup {
 
 using AdminWords = std::vector<std::string>;
 
-// Lists the clusters. For a home cluster that had no Coordinator, also its assets and symbols.
+// Adds the clusters to the map. If there was no Coordinator, also adds the home cluster's assets
+// and symbols.
 [[nodiscard]] std::vector<AdminWords> MapCommands(const Layout& layout, const LiveState& live);
 
 // Opens the missing markets, and migrates those that are on another cluster. Never closes one.

@@ -14,18 +14,19 @@ namespace lockstep::setup {
 
 [[nodiscard]] std::string NodeSettingsText(const Layout& layout, const PlannedHost& own);
 
-// Both check a cluster's `settings`, and name the line. The first refuses what the layout decides.
+// Both check a cluster's `settings`, and name the line of a mistake. CheckSettingNames refuses the
+// settings that are derived from the layout.
 [[nodiscard]] Status CheckSettingNames(const toml::node& settings);
 [[nodiscard]] Status CheckSettingValues(const Layout& layout, const std::string& cluster,
                                         const toml::node& settings);
 
-// Whether a node's settings name both of the customers' limits that Layout may leave out.
+// Whether a node.toml sets both free_commands_per_day and max_position_per_cluster.
 [[nodiscard]] bool HasLimitsOfRules10(std::string_view text);
 
-// How many members a node's settings name.
 [[nodiscard]] std::size_t MembersIn(std::string_view text);
 
-// The settings in `text` that `expected` lacks or has otherwise, except those that a layout decides.
+// Returns the settings in `text` that are missing or different in `expected`, except those that are
+// derived from a layout.
 // kInvalidArgument: `text` is not TOML.
 [[nodiscard]] Result<toml::table> EditedSettings(const std::string& text,
                                                  const std::string& expected);

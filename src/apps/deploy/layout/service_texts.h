@@ -14,7 +14,7 @@ namespace lockstep::setup {
 // The host's own service comes first, so that the loss of another host does not affect it.
 [[nodiscard]] std::string ServicesOf(const Layout& layout, const PlannedHost& own,
                                      bool PlannedHost::* service, int port);
-// Where this host finds the records in the home cluster's log.
+// The home cluster's addresses, at which this host's services read their records from the log.
 [[nodiscard]] std::string HomeNodesOf(const Layout& layout, const PlannedHost& own);
 
 // Drop-in files for systemd units.

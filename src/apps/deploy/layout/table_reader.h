@@ -35,7 +35,7 @@ class TableReader {
   // The key's line, or else the table's.
   [[nodiscard]] std::string Where(std::string_view name = {}) const;
   void Require(Names names) const;
-  // Both keep an earlier problem.
+  // Both set `problem`, unless it already holds an error.
   void Fail(std::string_view name, const std::string& why) const;
   void Note(const Status& status) const;
 

@@ -1,4 +1,4 @@
-// Writes the layout of a directory that `cluster init` made from options, in any release.
+// Derives a layout file from the bundles that any release's `cluster init` made from options.
 #pragma once
 
 #include <string>

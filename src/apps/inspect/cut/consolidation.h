@@ -24,13 +24,13 @@ struct ConsolidatedAsset {
   std::int64_t futures = 0;       // each account's equity on each cluster, if above 0
   std::int64_t withdrawals = 0;   // open ones, with their fees
   std::int64_t in_transit = 0;    // transfers that no cluster has credited
-  std::int64_t liabilities = 0;   // the four above, and the total of `owed`
+  std::int64_t liabilities = 0;   // sum of the four above; equals the total of `owed`
   std::int64_t fees = 0;
   std::int64_t insurance = 0;     // the funds' equity
   std::int64_t net_deposits = 0;  // deposits less confirmed withdrawals
   std::int64_t claimed = 0;       // withdrawals that the custody may already have paid
   std::int64_t held = 0;          // deposits that have arrived and are not credited yet
-  ExactAmount dust{};             // what deposits had below the smallest unit
+  ExactAmount dust{};             // the parts of deposits below the smallest unit
 
   // Negative: the custody lacks this much. Positive: it holds this much more than the books show.
   // 0: `balance` agrees with the books. Requires balance >= 0.
