@@ -1,11 +1,9 @@
-// Executes admin actions: logs the intent, submits the commands to the engine, then logs the
-// outcome and responds to the operator.
+// Executes admin actions on the engine, between their intent and outcome lines in the audit log.
 //
 // Shape: a request gets one response, however often it is sent (signed_requests.h). An action may
-// consist of several commands, its steps. An action does not execute unless its intent is durable.
-// If the ring fills up after the first step, the others follow as soon as there is room. The
-// response does not wait for the outcome line, which the audit log buffers until the disk accepts
-// it.
+// consist of several commands, its steps, and executes only once its intent is durable. If the ring
+// fills up after the first step, the others follow as soon as there is room. The response does not
+// wait for the outcome line, which the audit log buffers until the disk accepts it.
 //
 // When this node loses leadership or its storage fails, an incomplete action is resolved as in
 // commands_in_flight.h. If no step happened, the outcome is REFUSED and the request is redirected

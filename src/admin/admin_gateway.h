@@ -1,5 +1,4 @@
-// The admin API over HTTP, independent of the transport: route /admin. docs/operate/admin.md
-// describes it for operators.
+// The admin API over HTTP, independent of the transport: route /admin.
 //
 // Shape: everything runs on the trading loop and shares the Binance gateway's event ring reader.
 // Requests are signed as in the Binance API and need ADMIN or one of the endpoint's roles.

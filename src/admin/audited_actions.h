@@ -1,8 +1,8 @@
 // Admin actions that are not engine commands. Requests are signed as in the Binance API, need
 // kPermissionAdmin, and are written to the audit log before they execute.
 //
-// A copy of a request that has succeeded gets the same response, and has no effect. Only this
-// process remembers the request, so a copy that reaches another one must be harmless too.
+// A duplicate of a successful request gets the same response, and has no effect. Only this process
+// remembers the request, so a duplicate that reaches another process must be harmless too.
 //
 // Lifetime: must outlive the actions it has announced, so stop the audit log before destroying it.
 // Threads: the given loop; actions may complete on it later.
@@ -53,7 +53,7 @@ class AuditedActions {
   // Parses the action's parameters, and returns the task to run.
   using Prepare = std::function<Task(ParameterReader&)>;
   // `name` must be a string literal. Each of `roles` suffices instead of ADMIN. With
-  // `task_knows_copies`, a copy runs the task again, which then reports the original's progress.
+  // `task_knows_copies`, a duplicate reruns the task, which reports the original's progress.
   void Run(std::string_view name, MovesValue moves_value, const HttpRequest& request,
            const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
            std::uint32_t roles = 0, bool task_knows_copies = false);

@@ -21,7 +21,7 @@ class CeilingWatch {
 
   CeilingWatch(EngineQueries& queries, const Clock& clock) : queries_(queries), clock_(clock) {}
 
-  // Starts to read all assets, unless a pass is running. Without `is_watched`, forgets the ratios.
+  // Starts a pass over all assets, unless one is running. A false `is_watched` clears the ratios.
   void Check(bool is_watched);
 
   // Omits the assets below a thousandth of their ceiling, which are nearly all.

@@ -1,4 +1,4 @@
-// A fee tier or a part of an account's profile, as clusters and a Coordinator exchange it.
+// A term is a fee tier or an entry of an account profile. A Coordinator copies it between clusters.
 //
 // Shape: "FEES,7,1800000000000000000,1,-100,300," has the fields in the order below. Semicolons
 // separate the terms of a list.

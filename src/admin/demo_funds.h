@@ -1,8 +1,8 @@
 // Credits demo funds to a registered user's empty account. Only a `--dev` exchange creates this
 // handler, for the routes in client/routing/demo_routes.h.
 //
-// Shape: a grant is one deposit for each asset. The account id alone determines their source and
-// numbers, so the engine applies each deposit at most once, whichever node sends it and however often.
+// Shape: a grant is one deposit per asset. The account id alone determines their source and
+// numbers, so the engine applies each at most once, whichever node sends it and however often.
 // Errors: after a 503, some of the deposits may have been applied. A retry adds the others.
 // Lifetime: same as AdminGateway.
 // Threads: the first trading loop.

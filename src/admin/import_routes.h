@@ -1,6 +1,6 @@
 // The endpoints under /admin/v1/import.
 //
-// A batch is not atomic: if the engine rejects one of its rows, the others stay. Each is safe to repeat.
+// A batch is not atomic: a rejected row does not undo the others. Each row is safe to repeat.
 // Threads: the trading loop.
 #pragma once
 

@@ -1,7 +1,7 @@
-// The plan of an import: one hash for all its opening balances, which a second operator can approve.
+// The plan of an import: one hash of all its opening balances, which a second operator can approve.
 //
-// Shape: the root of a Merkle tree whose leaves are the batches. Each batch comes with its proof, so
-// a gateway needs no state to find the batch's plan, and no other batch can claim that plan.
+// Shape: the root of a Merkle tree whose leaves are the batches. Each batch comes with its proof,
+// so a gateway needs no state to find the batch's plan, and no other batch can claim that plan.
 // Threads: pure functions.
 #pragma once
 

@@ -20,8 +20,8 @@ namespace lockstep {
 class OperatorRequest {
  public:
   // Checks the signature, the timestamp and the ADMIN permission. `action` is the name in the audit
-  // log and must outlive this object. `endpoint` is part of the request id. Each of `roles` suffices
-  // instead of ADMIN. AccessRequirements explains `twin_endpoint`.
+  // log and must outlive this object. `endpoint` is part of the request id. Each of `roles`
+  // suffices instead of ADMIN. AccessRequirements explains `twin_endpoint`.
   OperatorRequest(const HttpRequest& request, std::string_view action, std::uint64_t endpoint,
                   const Authorization& authorization, const ReferenceData& reference,
                   std::uint32_t roles, std::optional<std::uint64_t> twin_endpoint = {});

@@ -1,7 +1,6 @@
-// Finds the oldest open transfer, the oldest claim and the shortfalls, for the metrics that show
-// stuck funds.
+// Measures stuck funds for the metrics: the oldest open transfer, the oldest claim, the shortfalls.
 //
-// The engine does not store the time of a claim, so its age counts from when this leader first saw it.
+// The engine stores no time for a claim, so its age counts from when this leader first saw it.
 // Threads: the trading loop; any thread may read the ages.
 #pragma once
 
@@ -18,7 +17,7 @@ class PaymentAges {
  public:
   PaymentAges(EngineQueries& queries, const Clock& clock) : queries_(queries), clock_(clock) {}
 
-  // Each call reads at most one page from the engine. Its figure is 0 unless `is_watched`.
+  // Each call reads at most one page from the engine. A false `is_watched` sets the metric to 0.
   void CheckTransfers(bool is_watched);
   void CheckClaims(bool is_watched);
   void CheckShortfalls(bool is_watched);

@@ -1,4 +1,4 @@
-// The rule of two operators for actions that no cluster's log sees: those of a Coordinator.
+// The two-operator rule for a Coordinator's own actions, which no cluster's log records.
 //
 // A request waits in memory, so after a restart the first operator sends it again.
 // Threads: one.
@@ -17,9 +17,9 @@ namespace lockstep {
 
 class PendingApprovals {
  public:
-  // Returns true if another person has asked for this action today or yesterday (UTC). That uses
-  // the approval up, except for copies of this request. Otherwise the action waits, in the place of
-  // any other whose hash is equal modulo kPlaces.
+  // Returns true if another person has asked for this action today or yesterday (UTC). The approval
+  // then covers only this request and its retries. Otherwise stores the request for a second
+  // operator, evicting any request whose hash is equal modulo kPlaces.
   [[nodiscard]] bool Second(const ActionHash& action, AccountId person, const RequestId& request,
                             std::int64_t wall_ns) {
     Proposal& known = proposals_[action[0] % kPlaces];

@@ -17,7 +17,7 @@ namespace lockstep {
 
 class PointGate {
  public:
-  // Without a keeper, nobody is a witness.
+  // If `keeper` is null, the gate ignores all points.
   PointGate(TimelineKeeper* keeper, IoThread& loop) : keeper_(keeper), loop_(loop) {}
 
   // The text of the request's point. Empty if it has none, or if its sender may not move money.

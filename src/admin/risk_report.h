@@ -1,7 +1,6 @@
 // GET /admin/v1/risk: open interest, and the accounts nearest to liquidation.
 //
-// The engine rates its accounts a page at a time, between orders, so the report is not of one
-// instant.
+// The engine rates its accounts a page at a time, between orders, so the report is not atomic.
 // Lifetime: `reference` and `queries` must outlive the response.
 // Threads: the trading loop.
 #pragma once

@@ -9,7 +9,7 @@
 
 namespace lockstep {
 
-// `process` identifies the reading node. A key among the changes is valid only in that process.
+// `process` identifies the reading process. In any other, a kChanges cursor loses its `last` key.
 [[nodiscard]] std::string ToText(const ExportCursor& place, std::uint64_t process);
 // Accepts the output of ToText or a bare log position. Any other text starts at the first row.
 [[nodiscard]] ExportCursor ParseRowsPlace(std::string_view text, std::uint64_t process);

@@ -1,6 +1,6 @@
 // GET and POST /admin/v1/terms.
 //
-// A list of copies is not atomic: if the engine rejects one, the others stay. Each is safe to repeat.
+// A POST is not atomic: a rejected term does not undo the others. Each term is safe to repeat.
 // Threads: the trading loop.
 #pragma once
 

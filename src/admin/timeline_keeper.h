@@ -4,9 +4,9 @@
 // opens with a new run, so a log that has gone back never extends an old one. The engine ignores
 // repeats of both commands.
 //
-// A disk snapshot that is put back leaves no trace, but the nodes must start again. So a node that
-// guards starts also logs a run if no entry is as new as its process. That run waits for the
-// witnesses, and the leader opens the markets if they stay silent.
+// A node cannot tell that its disk was restored from a snapshot, but a restore needs a restart. So
+// with `started_ns` set, a leader also logs a run if all entries are older than its process. The
+// markets then wait for the witnesses to confirm the log, or until `witness_wait_ns` has passed.
 // Threads: any.
 #pragma once
 
@@ -59,34 +59,37 @@ class TimelineKeeper final : public TimelineListener {
   // The engine's timeline listener.
   void OnState(const TimelineView& view) override;
   [[nodiscard]] TimelineState state() const;
-  // The break in which the log has lost the entry with this position and time, if it knows one.
+  // Returns the known break in the log that dropped the entry with this position and time, if any.
   [[nodiscard]] std::optional<LogBreak> FindLoss(std::int64_t position, std::int64_t time_ns) const;
 
   // Call before this node can lead.
   void SetLoss(const LossNote& loss);
-  // False once the log has continued after that loss.
+  // Whether `loss` still awaits its timeline. False once the log has continued after the loss.
   [[nodiscard]] bool IsOpen(const LossNote& loss) const;
-  // Empty unless it is open.
+  // The loss from SetLoss, as long as IsOpen is true for it.
   [[nodiscard]] std::optional<LossNote> loss() const;
   // For BatcherOptions::open_epoch. Requires that all entries of earlier leaders are applied.
   void OpenEpoch(std::uint64_t epoch, EntryBuilder& entry);
   // Whether the commands of OpenEpoch have been applied.
   [[nodiscard]] bool IsEpochOpened() const;
-  // Call a few times a second. An empty log begins under rules 0, so its timeline must come later.
+  // Call a few times a second. Times out the wait for the witnesses, and begins a new log's
+  // timeline once the rules allow it: an empty log starts under rules 0.
   void Step(std::int64_t monotonic_ns);
   // For KeyHold::Begin. Also true until an entry shows whether this node's start must wait.
   [[nodiscard]] bool MayLackRevocations() const;
-  // Call a few times a second. A second site that has copied this run has no entry that the log lacks.
+  // Call a few times a second. Ends the wait for the second site once that site has copied this
+  // run, which proves that it has no entry that the log lacks.
   void AskSecondSite(OffsitePosition& offsite);
 
   [[nodiscard]] Finding Check(const LogPoint& point);
-  // For a point that Check has found, from a connector that has never seen a later one.
+  // Notes the latest point that a custody connector has seen, and renews the connector's
+  // AddressLease. Requires that Check has found the point.
   void OnWatching(std::uint64_t claimant, const LogPoint& point, std::int64_t wall_ns);
   // Whether a customer may see the deposit addresses that the log has up to this position.
   [[nodiscard]] bool IsWitnessed(std::int64_t position, std::int64_t wall_ns) const;
-  // The second site has an entry with this time, which the log lacks. May be repeated.
+  // Begins a timeline: the second site has an entry of this time that the log lacks. Idempotent.
   void OnLostEntry(std::int64_t time_ns);
-  // Covers all that this node has executed as leader. Empty if it has logged no run.
+  // The point after all that this node has executed as leader. Empty if it has logged no run.
   [[nodiscard]] std::optional<LogPoint> Point() const;
 
  private:
@@ -102,7 +105,7 @@ class TimelineKeeper final : public TimelineListener {
   bool Submit(const TimelineRequest& step) const;
 
   const Parts parts_;
-  // Final, because a running process forgets no revocation.
+  // Stays true once set, because a running process forgets no revocation.
   mutable std::atomic<bool> has_revocations_{!parts_.started_ns ||
                                              (parts_.witnesses & kTimelineCoordinator) == 0};
   mutable std::mutex mutex_;  // guards the members below

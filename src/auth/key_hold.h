@@ -1,8 +1,8 @@
-// Holds back the Auth service's keys and tokens after a start, until lost revocations have returned
-// (docs/recover/timelines.md).
+// Rejects the Auth service's keys and tokens after a start, until any revocations that the store
+// has lost are restored (docs/recover/timelines.md).
 //
-// The Coordinator or an operator ends the hold, with a key that may be among those. So their requests
-// carry a pass, which only a process with the feed's secret can compute.
+// The Coordinator or an operator ends the hold, but their own key may be on hold too. So their
+// requests carry a pass, which only a process with the feed's secret can compute.
 // Threads: call Begin before any request is served; any thread may call the other methods.
 #pragma once
 

@@ -1,5 +1,4 @@
-// All API keys of a venue in a gateway's memory. They change one at a time while other threads look
-// them up.
+// All API keys in a gateway's memory. They change one at a time while other threads look them up.
 //
 // Shape: 64 shards (key_map.h), each with its own lock, held for one lookup or one change. A
 // 128-bit hash stands for a key's name (KeyMap::NameOf).
@@ -36,7 +35,6 @@ class KeyTable final : public KeyStore {
   // Adds a key or replaces its record.
   void Put(std::string_view api_key, std::shared_ptr<const KeyRecord> record);
   void Erase(std::string_view api_key);
-  // Removes the keys that have expired by `wall_ns`.
   void Expire(std::int64_t wall_ns);
   // Takes over the contents of `other`, which are undefined afterwards.
   void Replace(KeyTable& other);

@@ -4,8 +4,8 @@
 // Shape: one row for each API key. Nodes exchange rows (feed/listen_key_sync.h), and the row with
 // the higher version wins. A version is the wall time of the change, and always exceeds the last.
 //
-// Release 0.2 issued the API key itself and stored nothing. A row with an empty API key records that
-// such listenKeys may be in use; it is shared, saved and forgotten like any other row.
+// Release 0.2 issued the API key itself and stored nothing. A row with an empty API key records
+// that such listenKeys may be in use; it is shared, saved and forgotten like any other row.
 //
 // Cost: about 500 bytes for each API key that has used a listenKey in the last hour.
 // Threads: any.

@@ -1,4 +1,4 @@
-// Keeps an operator's signed bytes on one route, if they do not name the route themselves.
+// Stops the replay of an operator's request on another route, if its signature covers no route.
 //
 // Shape: remembers the first route of each signature until its timestamp must have expired.
 // Threads: any.

@@ -30,7 +30,6 @@ class TokenTable final : public KeyStore {
  public:
   TokenTable();
 
-  // Finds a session by its id.
   [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view session) const override;
   [[nodiscard]] std::optional<TokenBearer> FindBearer(std::string_view token,
                                                       std::int64_t wall_ns) const override;
@@ -45,7 +44,6 @@ class TokenTable final : public KeyStore {
   // Ends a session: its tokens are no longer accepted. All of them have expired by `forget_ns`
   // (wall clock).
   void EndSession(std::string_view session, std::int64_t forget_ns);
-  // Removes everything that has expired by `wall_ns`.
   void Expire(std::int64_t wall_ns);
   // Takes over the keys of `other`, and ends the sessions that have ended there.
   void Replace(const TokenTable& other);

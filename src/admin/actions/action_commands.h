@@ -54,7 +54,6 @@ struct BalanceAdjustment {
   std::uint64_t number = 0;
 };
 
-// A step in a symbol's migration to another cluster.
 struct MigrationStepRequest {
   std::uint32_t symbol = 0;
   std::uint64_t number = 0;

@@ -1,8 +1,7 @@
 // One admin action: the commands that carry it out, their outcomes, and the response.
 //
 // All commands are built before the first is sent, so the audit log announces exactly what is sent.
-// For an invalid request, the builder records the error in the reader and the action must not be
-// used.
+// For an invalid request, the builder records the error in the reader; discard the action.
 #pragma once
 
 #include <cstdint>

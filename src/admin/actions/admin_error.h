@@ -1,6 +1,5 @@
 // The errors that the admin API adds to the Binance API's (gateway/api/api_error.h): codes from
-// -9001 on, each with its own HTTP status and text. The table is in admin_error.cc, and
-// docs/operate/admin.md lists it.
+// -9001 on, each with its own HTTP status and text. docs/operate/admin.md lists them.
 #pragma once
 
 #include <cstdint>

@@ -11,10 +11,10 @@
 namespace lockstep {
 
 void WriteAssetMembers(JsonWriter& json, const AssetInfo& asset);
-// A disabled filter is written as 0.
 // Writes nothing for an asset that was never renamed.
 void WriteFormerNames(JsonWriter& json, const ReferenceData& reference, AssetId asset);
 void WriteSymbolStatusMembers(JsonWriter& json, const SymbolInfo& symbol);
+// A disabled filter is written as 0.
 void WriteSymbolMembers(JsonWriter& json, const SymbolInfo& symbol);
 
 // Returns the parameters as a JSON object, {"symbol":"BTCUSDT",…}, without the authentication ones.

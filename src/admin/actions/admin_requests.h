@@ -43,7 +43,7 @@ enum class ScaleInput : std::uint8_t { kMandatory, kOptional };
 // These propose the scales and assign the next free id, unless the request gives them.
 [[nodiscard]] AssetInfo ReadNewAsset(ParameterReader& reader, const ReferenceData& reference,
                                      ScaleInput input = ScaleInput::kMandatory);
-// The symbol may also name the `planned` assets, which do not exist yet and must outlive the result.
+// The symbol may also name `planned` assets, which do not exist yet and must outlive the result.
 [[nodiscard]] NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference,
                                       std::span<const AssetInfo> planned = {});
 

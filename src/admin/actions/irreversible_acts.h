@@ -1,5 +1,5 @@
-// The admin endpoints whose responses make a caller do something that no promotion can undo. These
-// responses wait for the second site: docs/recover/standby.md#payments-wait.
+// The admin endpoints whose responses make a caller do something irreversible, such as a payout.
+// These responses wait for the second site: docs/recover/standby.md#payments-wait.
 #pragma once
 
 #include <array>

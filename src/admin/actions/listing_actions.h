@@ -1,5 +1,5 @@
-// Admin actions that change what is listed: they turn a symbol into a perpetual contract, change its
-// spec, delist a contract or a spot symbol, and rename an asset.
+// Admin actions that change what is listed: they turn a symbol into a perpetual contract, change
+// its spec, delist a contract or a spot symbol, and rename an asset.
 #pragma once
 
 #include <optional>

@@ -10,8 +10,9 @@ namespace lockstep {
 
 // POST /admin/v1/moves/step: symbolId, number, step, cluster (the other cluster), parts and hash.
 [[nodiscard]] AdminAction MakeMigrationStep(const ActionRequest& request, ParameterReader& reader);
-// POST /admin/v1/moves/import: symbolId, number, copier (identifies the Coordinator that is copying),
-// and the parts: either packed and count (packed_parts.h), or list (concatenated, hex-encoded).
+// POST /admin/v1/moves/import: symbolId, number, copier (identifies the Coordinator that is
+// copying), and the parts: either packed and count (packed_parts.h), or list (concatenated,
+// hex-encoded).
 [[nodiscard]] AdminAction MakeMigrationImport(const ActionRequest& request,
                                               ParameterReader& reader);
 

@@ -1,5 +1,5 @@
-// The parts of a migrating symbol as a Coordinator sends them to the target: packed as records with
-// an alignment of 4 (protocol/packing.h), in base64url. That takes under a third of their hex digits.
+// Encodes a migrating symbol's parts for the target cluster: packed as records with an alignment of
+// 4 (protocol/packing.h), then in base64url. The text is under a third as long as hexadecimal.
 //
 // Threads: any.
 #pragma once
@@ -22,7 +22,7 @@ using SymbolPartBytes = std::array<std::byte, kSymbolPartBytes>;
 inline constexpr std::size_t kMaxPackedParts = 1'000;
 
 [[nodiscard]] std::string PackParts(std::span<const SymbolPartBytes> parts);
-// Returns nullopt unless `text` holds exactly `count` parts, and those are 1 to kMaxPackedParts.
+// Returns nullopt unless `text` holds exactly `count` parts, and `count` is 1 to kMaxPackedParts.
 [[nodiscard]] std::optional<std::vector<SymbolPartBytes>> UnpackParts(std::string_view text,
                                                                       std::size_t count);
 

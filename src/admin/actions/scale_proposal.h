@@ -23,9 +23,9 @@ struct AssetFacts {
   std::optional<int> scale{};    // the operator's choice, from 0 to limits::kMaxScale
 };
 
-// Returns the largest scale whose ceiling is twice the supply, or without one, twice the amount that
-// is worth 10 billion USD. A finer step size raises the scale.
-// Refuses a ceiling below the supply, or without one, a ceiling worth less than 10 million USD.
+// Returns the largest scale whose ceiling holds twice the supply. A finer step size raises the
+// scale. Refuses a ceiling below the supply. If the supply is unknown, the ceiling should be worth
+// 20 billion USD, and is refused below 10 million USD.
 [[nodiscard]] Result<int> ProposeAssetScale(const AssetFacts& facts);
 
 // Returns what the ceiling is worth in USD; 0 without a valid price.
@@ -45,8 +45,8 @@ struct SymbolFacts {
 };
 
 // The scales are the decimals of the tick size and the step size. Without a tick size, the price
-// gets six significant digits. Without a step size, a quantity is as fine as an exact notional allows.
-// Refuses scales that the engine would reject, and a price that they cannot express.
+// gets six significant digits. Without a step size, a quantity is as fine as an exact notional
+// allows. Refuses scales that the engine would reject, and a price that they cannot express.
 [[nodiscard]] Result<SymbolScales> ProposeSymbolScales(const SymbolFacts& facts);
 
 }  // namespace lockstep

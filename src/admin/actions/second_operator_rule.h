@@ -1,5 +1,5 @@
-// Decides which admin actions need two operators, and stamps their commands. The engine does the
-// rest: docs/operate/admin.md, "Two operators".
+// Decides which admin actions need two operators, and appends an OperatorStamp to their commands.
+// The engine then enforces the rule: docs/operate/admin.md, "Two operators".
 #pragma once
 
 #include <array>
@@ -47,7 +47,7 @@ struct SecondOperatorRule {
   bool separates_duties = false;       // the rule also covers the actions that no amount bounds
 };
 
-// Whether a request to an endpoint that is kUncounted only freezes, suspends or holds something.
+// Whether a request to a MovesValue::kUncounted endpoint only freezes, suspends or holds something.
 [[nodiscard]] bool OnlyStops(AdminEndpointId endpoint, ParameterReader& reader,
                              const ReferenceData& reference);
 

@@ -12,7 +12,7 @@
 
 namespace lockstep {
 
-// Responds with a page of the cluster's facts, or with receipts. `queries` must outlive the response.
+// Responds with a page of ClusterFacts, or with receipts. `queries` must outlive the response.
 void ShowTimeline(const ApiCall& call, ParameterReader& reader, EngineQueries& queries,
                   std::int64_t key_age_ns);
 

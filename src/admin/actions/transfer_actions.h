@@ -11,8 +11,8 @@ namespace lockstep {
 // POST /admin/v1/transfer: accountId, asset, amount, to (a cluster).
 [[nodiscard]] AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
                                        const ReferenceData& reference);
-// POST /admin/v1/transfers/shortfalls: arrived and empty (comma-separated ids) end fetches. Without
-// them, the action takes the new shortfalls. It writes nothing to the log.
+// POST /admin/v1/transfers/shortfalls: arrived and empty (comma-separated ids) report shortfalls
+// for which funds were found or not. Without both, it takes the new shortfalls. Nothing is logged.
 [[nodiscard]] AdminAction MakeShortfallStep(const ActionRequest& request, ParameterReader& reader);
 // POST /admin/v1/transfers/out: target (a cluster), list (the target's shortfalls, as JSON).
 [[nodiscard]] AdminAction MakeTransfersOut(const ActionRequest& request, ParameterReader& reader);

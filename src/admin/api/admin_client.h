@@ -1,12 +1,12 @@
 // Signs and sends the requests of every operator's command, with one retry rule.
 //
-// A request is signed once. After a lost connection, 307, 429 or 5xx, the same bytes go to the leader
-// or the next address, so the log executes an action once. The client honours Retry-After, and
-// begins no attempt after the deadline. It signs again only if no attempt can have executed.
+// A request is signed once. After a lost connection, 307, 429 or 5xx, the same bytes go to the
+// leader or the next address, so the log executes an action once. The client honours Retry-After,
+// and begins no attempt after the deadline. It signs again only if no attempt can have executed.
 //
-// Errors: without any response, those of RestClient with the address, at once if no address has ever
-// accepted a connection. kInvalidArgument for a missing key. At the deadline, the last response or
-// error says whether the outcome is unknown.
+// Errors: if no server responds, RestClient's error with the address, returned at once if no
+// address has ever accepted a connection. kInvalidArgument: the key is missing. At the deadline,
+// the last response or error says whether the outcome is unknown.
 // Threads: one at a time.
 #pragma once
 
@@ -33,9 +33,9 @@ namespace lockstep {
 struct AdminClientOptions {
   static constexpr int kDefaultWaitS = 45;
 
-  // The deadline of each request. Unset: kDefaultWaitS, after one pause for a rate limit's minute.
+  // Each request's deadline. Unset: kDefaultWaitS, extended once to wait out a rate limit's minute.
   std::optional<int> wait_s{};
-  // Signs the request again if the first key's gets -9022.
+  // If the first key gets -9022 (needs a second operator), this key signs the request again.
   std::optional<Credentials> second_key{};
   // Gets a line about each request's first failure. Null: the line goes to stderr.
   std::function<void(const std::string&)> on_retry{};
@@ -49,7 +49,7 @@ class AdminClient {
   AdminClient(std::vector<std::string> addresses, Result<Credentials> key,
               AdminClientOptions options = {});
 
-  // Lets all further requests through a hold on keys.
+  // Adds a HoldPass to all further requests, so that they work while keys are on hold (key_hold.h).
   void ShowPass(const MasterKey& feed_secret) { pass_.emplace(feed_secret); }
   // Sends all further signed requests under /coordinator/v1. A Coordinator that is embedded in an
   // exchange needs that, because /admin belongs to the exchange.
@@ -57,8 +57,8 @@ class AdminClient {
 
   // Follows redirects, but never from TLS to plain HTTP.
   [[nodiscard]] Result<AdminResponse> Send(AdminRoute route, const RestParameters& parameters = {});
-  // For an action of one node, which is not in the log: a copy would execute again. So this resends
-  // only a request that the node has put off, and follows no redirect.
+  // For an action of one node. No log deduplicates it, so a retry could execute it twice. This call
+  // retries only after a 429 or a hold on keys, and follows no redirect.
   [[nodiscard]] Result<AdminResponse> SendToNode(AdminRoute route,
                                                  const RestParameters& parameters = {});
   [[nodiscard]] Result<AdminResponse> ReadPublic(AdminRoute route,

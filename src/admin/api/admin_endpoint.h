@@ -88,7 +88,7 @@ enum class AdminScope : std::uint8_t {
   kEverywhere,  // to all clusters, unless it names a symbol
 };
 
-// Whether a request can move value to somebody, and what then keeps one operator from doing so:
+// Whether a request can move value to somebody, and how the two-operator rule then applies:
 // docs/operate/admin.md, "Two operators".
 enum class MovesValue : std::uint8_t {
   kNever,
@@ -120,8 +120,8 @@ struct AdminEndpoint {
 [[nodiscard]] std::span<const AdminEndpoint> AdminEndpoints();
 [[nodiscard]] const AdminEndpoint& EndpointOf(AdminEndpointId id);
 
-// Returns the endpoint that takes the same parameters for another action, or else `id` itself. Of
-// two such endpoints, both return the first.
+// Twins are two endpoints that take the same parameters for different actions, such as kDeposit and
+// kWithdraw. Returns the first twin for both of them, and `id` itself for any other endpoint.
 [[nodiscard]] AdminEndpointId TwinOf(AdminEndpointId id);
 
 struct AdminEndpointMatch {

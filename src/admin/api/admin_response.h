@@ -1,4 +1,4 @@
-// A server's response to an operator's request, and the error that a caller makes of a refusal.
+// A server's response to an operator's request, and its conversion to a Status.
 #pragma once
 
 #include <rapidjson/document.h>
@@ -39,7 +39,7 @@ struct AdminResponse : RestResponse {
 
   rapidjson::Document json;  // null unless the body is JSON
   std::int64_t code = 0;     // the API's error code; 0: none
-  // What the client's attempts may have done, if this response does not tell. Sentences, or empty.
+  // Says whether the request may have executed, if the response does not show it; otherwise empty.
   std::string outcome;
 };
 

@@ -1,5 +1,4 @@
-// What a caller names to send a request: a row of the admin API's table, or one of the routes below,
-// which other servers provide.
+// The method and path of an operator's request: an admin API endpoint, or another server's route.
 #pragma once
 
 #include <string_view>
@@ -20,7 +19,7 @@ struct AdminRoute {
 
 namespace routes {
 
-// One node's own.
+// Routes of a single node.
 inline constexpr AdminRoute kSnapshot{HttpMethod::kPost, "/cluster/v1/snapshot"};
 inline constexpr AdminRoute kStepDown{HttpMethod::kPost, "/cluster/v1/step-down"};
 inline constexpr AdminRoute kPurge{HttpMethod::kPost, "/cluster/v1/purge"};
@@ -35,7 +34,7 @@ inline constexpr AdminRoute kReportStore{HttpMethod::kPost, "/cluster/v1/offsite
 inline constexpr AdminRoute kWaiveOffsite{HttpMethod::kPost, "/cluster/v1/offsite/waiver"};
 inline constexpr AdminRoute kRevokeKey{HttpMethod::kPost, "/node/v1/revocation"};
 
-// A Coordinator's.
+// Routes of a Coordinator.
 inline constexpr AdminRoute kMap{HttpMethod::kGet, "/coordinator/v1/map"};
 inline constexpr AdminRoute kMigrations{HttpMethod::kGet, "/coordinator/v1/moves"};
 inline constexpr AdminRoute kBeginMigration{HttpMethod::kPost, "/coordinator/v1/move"};
@@ -47,7 +46,7 @@ inline constexpr AdminRoute kPlaceSymbol{HttpMethod::kPut, "/coordinator/v1/plac
 inline constexpr AdminRoute kDisplaceSymbol{HttpMethod::kDelete, kPlaceSymbol.path};
 inline constexpr AdminRoute kQueuedActions{HttpMethod::kGet, "/coordinator/v1/actions"};
 
-// The Auth service's.
+// Routes of the Auth service.
 inline constexpr AdminRoute kCustomer{HttpMethod::kGet, "/auth/v1/customer"};
 inline constexpr AdminRoute kResetCustomer{HttpMethod::kPost, "/auth/v1/customer/reset"};
 inline constexpr AdminRoute kLiftHold{HttpMethod::kPost, "/auth/v1/customer/lift-hold"};
@@ -56,7 +55,7 @@ inline constexpr AdminRoute kImportedUsers{HttpMethod::kGet, "/auth/v1/import"};
 inline constexpr AdminRoute kImportUsers{HttpMethod::kPost, "/auth/v1/import"};
 inline constexpr AdminRoute kLiftImportHolds{HttpMethod::kPost, "/auth/v1/import/lift-holds"};
 
-// The trading API's.
+// Routes of the trading API.
 inline constexpr AdminRoute kFundPayment{HttpMethod::kPost, "/fapi/v1/fundPayment"};
 
 }  // namespace routes

@@ -1,5 +1,4 @@
-// What one cluster knows about its timeline and its dealings with others, and the JSON of
-// GET /admin/v1/timeline.
+// The JSON of GET /admin/v1/timeline: a cluster's timeline, and its dealings with other clusters.
 #pragma once
 
 #include <array>

@@ -1,5 +1,4 @@
-// The audit log file: appends lines durably, reads them by number, and repairs a torn tail after a
-// crash.
+// The audit log file: appends lines durably, reads them by number, and repairs a torn tail.
 //
 // Open verifies every line. A crash can leave a partial line, or zeros that the disk had not yet
 // overwritten, after the last good line. Open moves these bytes to `<path>.torn-<offset>` and
@@ -52,7 +51,7 @@ class AuditFile {
                               std::int64_t reserve_bytes);
 
   // Moves all lines to `<path>.<first line's number>`, and continues the chain in a new file with
-  // `reserve_bytes` of room. A crash or an error leaves either the old file or the new one in place.
+  // `reserve_bytes` of room. A crash or an error leaves either the old or the new file in place.
   [[nodiscard]] Status Archive(std::int64_t wall_ns, std::int64_t reserve_bytes);
 
   // Returns up to `limit` lines, starting at line number `from`. Skips the lines of archives that

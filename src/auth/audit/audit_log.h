@@ -39,7 +39,7 @@ class AuditLog {
   using DoneReading = std::function<void(const Result<std::vector<std::string>>&)>;
 
   static constexpr std::size_t kMaxQueuedBytes = std::size_t{8} << 20U;
-  // A start verifies the whole current file.
+  // Bounds the start-up time, because Open verifies the whole current file.
   static constexpr std::int64_t kArchiveBytes = std::int64_t{64} << 20U;
 
   // Opens or creates the file and starts the thread. Errors: see AuditFile::Open.
@@ -60,7 +60,7 @@ class AuditLog {
   // Sees all lines appended before the call.
   void Read(std::uint64_t from, std::size_t limit, DoneReading done);
 
-  // From now on, a file of this size becomes an archive. Earlier releases cannot open its successor.
+  // Archives the file whenever it reaches this size. Earlier releases cannot open the next file.
   void ArchiveAt(std::int64_t bytes) { archive_bytes_ = bytes; }
 
   struct Summary {

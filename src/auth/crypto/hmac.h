@@ -21,8 +21,7 @@ class HmacSha256Key {
  public:
   using Values = std::array<std::byte, 64>;  // inner, then outer; in the machine's byte order
 
-  // The secret may have any length. As the RFC requires, a secret of more than 64 bytes is hashed
-  // first.
+  // The secret may have any length; one of more than 64 bytes is hashed first, as the RFC requires.
   explicit HmacSha256Key(std::span<const std::byte> secret);
   // Takes the result of another key's values().
   explicit HmacSha256Key(const Values& values) : values_(values) {}

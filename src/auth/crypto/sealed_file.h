@@ -1,8 +1,7 @@
 // A small file that only the holder of the master key can read or change undetected.
 //
-// Shape of a sealed file: 8 bytes "LSSEALED", uint32 little-endian version (1), a nonce of 24
-// bytes, then the ciphertext and tag of libsodium's crypto_secretbox (XSalsa20-Poly1305). Mode
-// 0600.
+// Shape: 8 bytes "LSSEALED", uint32 little-endian version (1), a nonce of 24 bytes, then the
+// ciphertext and tag of libsodium's crypto_secretbox (XSalsa20-Poly1305). Mode 0600.
 // Threads: one writer at a time.
 #pragma once
 
@@ -16,8 +15,7 @@
 
 namespace lockstep {
 
-// Replaces `path` with the sealed `plain`, atomically and durably: after a crash, the file is
-// either the complete old one or the complete new one.
+// Replaces `path` with the sealed `plain`, atomically and durably, as WritePrivateFile does.
 [[nodiscard]] Status WriteSealedFile(const std::string& path, std::span<const std::byte> plain,
                                      const MasterKey& key);
 

@@ -15,7 +15,7 @@
 namespace lockstep {
 
 struct GatewayReport {
-  // So that a report fits a request, even if each key has the most addresses.
+  // Keeps a report within one request, even if each key has the longest IP allowlist.
   static constexpr std::size_t kMaxItems = 40;
 
   enum class Kind : std::uint8_t {

@@ -85,8 +85,8 @@ struct IssuedAccount {
 [[nodiscard]] std::string ReservationChangeName(std::uint64_t account);
 [[nodiscard]] std::optional<AccountId> ToReservedAccount(const KeyChange& change);
 
-// What limits a user beyond the keys; `account` is the main account. A user has such a change only
-// after an operator's action or a change of credentials. It is never active.
+// A user's status, roles and withdrawal hold; `account` is the main account. A user has such a
+// change only after an operator's action or a change of credentials. It is never active.
 struct Standing {
   bool is_disabled = false;
   std::uint32_t roles = 0;

@@ -7,9 +7,9 @@
 // one while the old one stays in use.
 //
 // Without the service, the table stays as it is. The feed raises an alarm after alarm_age_ns; after
-// max_age_ns the keys can only cancel orders and halt markets. A revocation takes effect one fdatasync before it is on
-// disk: if the node crashes in between and restarts without the service, the key is valid again
-// until the service responds.
+// max_age_ns the keys can only cancel orders and halt markets. A revocation takes effect one
+// fdatasync before it is on disk: if the node crashes in between and restarts without the service,
+// the key is valid again until the service responds.
 //
 // If the service's store does not have the feed's position, it may be restored, empty or foreign.
 // The feed then keeps its table until the service has taken over what it lacks (gateway_report.h).
@@ -47,7 +47,6 @@ class KeyFeed {
     std::int64_t max_age_ns = 24 * std::int64_t{3'600'000'000'000};
     // The long-poll timeout. A shorter one lets the thread stop sooner.
     std::int64_t wait_ms = 500;
-    // Receives log lines for the operator.
     std::function<void(LogLevel, const std::string&)> log_line;
     // Receives each change from the service, but not the changes read from the copy. May be null.
     std::function<void(const KeyChange&)> on_change;
@@ -85,7 +84,7 @@ class KeyFeed {
     KnownKeys known;
     std::optional<KeyCopy> copy;
     FeedPosition position;
-    // After a repair, where the store was then; the feed's own position means nothing to it.
+    // The store's position after a repair; that store does not know the feed's own position.
     std::optional<FeedPosition> repaired;
   };
   enum class Contact : std::uint8_t { kNone, kMade, kFailed };

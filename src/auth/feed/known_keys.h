@@ -28,7 +28,7 @@ namespace lockstep {
 
 class KnownKeys final : public KeyStore {
  public:
-  // Reserve calls `request_reservation`, on its caller's thread; null: it only looks.
+  // Reserve calls `request_reservation` on its caller's thread. If null, Reserve requests nothing.
   explicit KnownKeys(std::function<void(AccountId)> request_reservation = nullptr)
       : request_reservation_(std::move(request_reservation)) {}
   KnownKeys(const KnownKeys&) = delete;
@@ -53,12 +53,11 @@ class KnownKeys final : public KeyStore {
   [[nodiscard]] std::uint64_t last_account() const { return last_account_.load(); }
 
   void SetSynced(std::int64_t monotonic_ns) { synced_ns_ = monotonic_ns; }
-  // Stale keys have only StalePermissionsOf their permissions, and no token is accepted.
+  // While stale, keys can only cancel orders and halt markets, and no token is accepted.
   void SetStale(bool is_now_stale);
   [[nodiscard]] bool is_stale() const { return stale_changes_.load() % 2 != 0; }
 
   void Apply(const KeyChange& change);
-  // Removes everything that has expired by `wall_ns`.
   void Expire(std::int64_t wall_ns);
   // Takes over the contents of `other`, which are undefined afterwards.
   void Replace(KnownKeys& other);
@@ -67,13 +66,14 @@ class KnownKeys final : public KeyStore {
  private:
   void Register(std::uint64_t account);
   void ApplyToAccounts(const KeyChange& change);
-  // A restored service can sign tokens before any gateway has corrected it.
+  // Whether the token is for a reissued id, a disabled user or a removed role. A restored service
+  // can sign such tokens before any gateway has repaired its store.
   [[nodiscard]] bool Contradicts(const KeyRecord& token) const;
 
   const std::function<void(AccountId)> request_reservation_;
   std::atomic<std::int64_t> synced_ns_{0};
   std::atomic<std::uint64_t> stale_changes_{0};
-  // The service issues consecutive ids, so two numbers describe all accounts.
+  // The range of the issued ids. The ids that the service has skipped count as registered too.
   std::atomic<std::uint64_t> first_account_{UINT64_MAX};
   std::atomic<std::uint64_t> last_account_{0};
   KeyTable keys_;

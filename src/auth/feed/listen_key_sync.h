@@ -47,14 +47,14 @@ class ListenKeySync final : public HttpHandler {
  private:
   struct Peer {
     std::string address;
-    // The last change that the peer has; UINT64_MAX while it is unreachable, so nobody waits for it.
+    // The peer's last change; UINT64_MAX while it is unreachable, so nobody waits for it.
     std::atomic<std::uint64_t> shared{0};
   };
 
   void Load();
   void KeepSaving(std::uint64_t saved);
   void KeepSending(Peer& peer);
-  // Waits until there is a change after `change`, or `timeout` has passed. False: it is time to stop.
+  // Waits up to `timeout` for a change after `change`. False: it is time to stop.
   bool Wait(std::uint64_t change, std::chrono::milliseconds timeout);
 
   ListenKeys& keys_;

@@ -26,8 +26,8 @@ class LostChanges {
   using BySubject = std::map<std::string, KeyChange>;
 
   static void Add(BySubject& side, const KeyChange& change);
-  // Whether the gateway has this id from a store that issued it for the second time. It had then
-  // known no better, and must not bring that user's keys into the right store.
+  // Whether the gateway learned this id from a restored store that issued it a second time. The
+  // second user's keys must not be copied into the store that knows the id's first use.
   [[nodiscard]] bool IsReissued(std::uint64_t account) const;
 
   BySubject known_;

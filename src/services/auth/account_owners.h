@@ -20,7 +20,7 @@ namespace lockstep {
 
 // Issues the next id, and announces it to the gateways.
 [[nodiscard]] UserAccount OpenAccount(Vault::Transaction& transaction, std::string label);
-// Saves the reads of the next `count` calls of OpenAccount and RecordOwner, through AssumeAbsent.
+// Uses AssumeAbsent to skip the store reads of the next `count` OpenAccount and RecordOwner calls.
 void AssumeUnusedAccounts(Vault::Transaction& transaction, std::size_t count);
 // The id at which OpenAccount continues.
 [[nodiscard]] std::uint64_t NextAccount(Vault::Transaction& transaction);

@@ -1,8 +1,8 @@
 // The Auth service without its HTTP interface: its store, and the key that seals everything in it.
 //
-// Shape: the home cluster's log, DIR/auth.db or an etcd, sealed with DIR/master.key or a key from the
-// environment. Several processes, both services and command lines, may open the same store at the
-// same time. All need the same master key.
+// Shape: the home cluster's log, DIR/auth.db or an etcd, sealed with DIR/master.key or a key from
+// the environment. Several processes, both services and command lines, may open the same store at
+// the same time. All need the same master key.
 // Threads: any; each part documents its cost.
 #pragma once
 

@@ -6,9 +6,9 @@
 // otherwise become the second operator.
 //
 // With separate duties a reset also begins a hold, because the operator may now be able to log in.
-// For a day the user's logins move no value, and get no key that could. Keys from before the reset
-// stay as they are: no login reveals their secrets. The hold of an import's code does not end with
-// time, because the funds may arrive later, and a customer who has never logged in notices nothing.
+// For a day the user's logins can neither move value nor create a key that could. Older keys keep
+// their permissions, since no login reveals their secrets. An imported user's hold never expires:
+// the funds may arrive later, and a customer who has never logged in would notice no theft.
 // Threads: any.
 #pragma once
 
@@ -31,7 +31,7 @@ struct CustomerReset {
 
   std::string user;
   Credential credential = Credential::kPassword;
-  // Of a signed request, whose bytes must not get a second code; empty: none.
+  // The id of a signed request, so that a replay gets no second code; empty: none.
   std::string request_id = {};
   std::string operator_name = {};  // the same for all accounts and keys of one operator
   bool begins_hold = false;
@@ -43,8 +43,8 @@ struct ResetOutcome {
   std::int64_t held_until_ms = 0;
 };
 
-// kNotFound; kNotAllowed; kConflict: there is no authenticator, or the request has had its code.
-// A replay must not reveal that code. The repeat of an authenticator's reset changes nothing.
+// kNotFound; kNotAllowed; kConflict: there is no authenticator, or this replays a password reset,
+// whose code must stay secret. A replayed authenticator reset succeeds and changes nothing.
 [[nodiscard]] AuthResult<ResetOutcome> ResetCustomer(Vault& vault, const Caller& caller,
                                                      const CustomerReset& reset);
 

@@ -1,7 +1,8 @@
 // API keys: their owners create, change, rotate and revoke them.
 //
 // A secret is shown once; the store keeps only what verifies signatures. A key that is stronger
-// than a default login needs the password. A user with a second factor needs a code for every change that extends a key's rights. A revoked key stays revoked.
+// than a default login needs the password. A user with a second factor needs a code for every
+// change that extends a key's rights. A revoked key stays revoked.
 //
 // With separate duties, only the command line and Grant give a key the permissions of a program.
 // Threads: any.
@@ -22,8 +23,7 @@
 
 namespace lockstep {
 
-// An unset member keeps the value of an existing key. For a new key it means the default given
-// here.
+// An unset member leaves an existing key's value unchanged, and gives a new key the default below.
 struct KeyAttributes {
   std::optional<std::string> label = {};
   std::optional<std::uint64_t> account = {};      // one of the user's accounts; default: the first

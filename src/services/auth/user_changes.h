@@ -21,12 +21,12 @@ namespace lockstep {
 // Requires that the user was read in this transaction, or is new.
 void WriteUserRecord(Vault::Transaction& transaction, const User& user);
 
-// Sets has_had_funds once the store's cluster has funds of the user, and returns it. The mark stays,
-// because that cluster cannot tell whether the funds were withdrawn or are on another cluster.
+// Sets has_had_funds if the cluster that holds the store has funds of the user, and returns the
+// flag. It is never cleared: that cluster cannot tell a withdrawal from a move to another cluster.
 bool NoteFunds(Vault::Transaction& transaction, User& user);
-// Limits how full the store may be for a transaction that adds to a user's records. Users without
-// funds or roles leave the last quarter to the others. Beyond a few keys and accounts they get only
-// half of the store, so that new customers can still register and deposit.
+// Sets the RecordPriority of a transaction that adds to a user's records. A user without funds or
+// roles may write only until the store is three quarters full. Beyond a few keys and accounts the
+// limit is one half, so that new customers can still register and deposit.
 enum class UserGrowth : std::uint8_t { kLogin, kKeyOrAccount };
 void ChargeToUser(Vault::Transaction& transaction, User& user, UserGrowth growth);
 
@@ -35,8 +35,8 @@ void ChargeToUser(Vault::Transaction& transaction, User& user, UserGrowth growth
                                                   std::string_view name);
 // Also notes the time of the change.
 void WriteKeyRecord(Vault::Transaction& transaction, ApiKey key);
-// Writes a change that is not an API key. It is always revoked: the feed has no other kind of
-// record.
+// Sends the gateways a change that is not an API key. It is stored as a revoked key, because the
+// feed has no other kind of record.
 void Announce(Vault::Transaction& transaction, const std::string& name, std::uint64_t account);
 
 // `user` may be null, for a key without an owner.
@@ -54,8 +54,8 @@ void SetPassword(User& user, std::string hash);
 [[nodiscard]] bool HasValidPasswordCode(Vault::Transaction& transaction, const User& user);
 // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
 void SetUserDisabled(Vault::Transaction& transaction, User& user, bool disabled);
-// Removes the roles that the user no longer has from the keys, and ends the sessions with one. A key
-// with no other permission is revoked.
+// Removes the roles that the user no longer has from the keys, and ends the sessions with one. A
+// key with no other permission is revoked.
 void EnforceRoles(Vault::Transaction& transaction, User& user);
 
 // Removes the sessions for which `ends` returns true, and returns their number. Notifies the
@@ -63,7 +63,7 @@ void EnforceRoles(Vault::Transaction& transaction, User& user);
 std::size_t EndSessions(Vault::Transaction& transaction, User& user,
                         const std::function<bool(const UserSession&)>& ends);
 
-// A restored store has forgotten which sessions have ended, so none from before this time counts.
+// Sessions from before this time are invalid, because a restored store forgets which have ended.
 [[nodiscard]] std::int64_t SessionsValidFromMs(Vault::Transaction& transaction);
 void InvalidateAllSessions(Vault::Transaction& transaction);
 

@@ -1,7 +1,7 @@
 // Creates the users of an import, and lists users so that it can be repeated.
 //
-// Shape: each user remembers the name of the import that created it. An import never changes any
-// other user. The operator's tool creates the one-time codes, and the service sees only their hashes.
+// Shape: each user remembers the name of the import that created it, and an import changes no other
+// user. The operator's tool creates the one-time codes; the service sees only their hashes.
 // Threads: any.
 #pragma once
 
@@ -20,14 +20,14 @@ namespace lockstep {
 
 // What the old system knows of a user's login.
 struct ImportedLogin {
-  // For an authenticator whose secret cannot move. Only support's reset opens such a login.
+  // The old system cannot export the authenticator's secret. The user needs a reset by support.
   static constexpr std::string_view kLostSecret = "lost";
 
   std::string password_hash = {};  // empty, or see credentials/foreign_password.h
   std::string totp_secret = {};    // empty, kLostSecret, or 10 to 64 bytes in hexadecimal
 
   [[nodiscard]] bool IsValid() const;
-  // Tells logins apart, and reveals neither part. Empty if both are.
+  // A fingerprint that reveals neither the hash nor the secret. Empty if both are empty.
   [[nodiscard]] std::string Id() const;
 };
 
@@ -41,7 +41,8 @@ struct UserImport {
   std::string name;
   std::int64_t code_life_ms = 0;
   bool renews_codes = false;  // of the import's users that await one
-  // If not empty, each code and password begins a hold that only another operator ends (customer_reset.h).
+  // The importing operator. If set, each user gets a hold that only another operator can end
+  // (customer_reset.h).
   std::string resetter = {};
 };
 

@@ -19,7 +19,7 @@ namespace lockstep {
 inline constexpr std::uint32_t kDefaultPermissions =
     kPermissionRead | kPermissionTrade | kPermissionTransfer;
 
-// A user's share of new keys refills by one key in this time.
+// A user's quota of new API keys is a token bucket, which regains one key in this time.
 inline constexpr std::int64_t kKeyShareRefillMs = 86'400'000;
 
 struct UserAccount {
@@ -63,8 +63,8 @@ struct User {
   std::string offered_totp_secret = {};  // not yet confirmed
   std::int64_t totp_step = 0;            // step of the last code that was used
   std::vector<std::string> recovery_hashes = {};
-  // The times of the last few changes of password or authenticator, in the order in which the store
-  // learned of them. A gateway that knows another one shows that the store has lost it.
+  // The times of the last few password or authenticator changes, in the order in which the store
+  // learned of them. If a gateway reports a time that is not here, the store has lost that change.
   std::vector<std::int64_t> credential_changes_ms = {};
   // The first is the user's main account; the others are sub-accounts.
   std::vector<UserAccount> accounts = {};
@@ -117,7 +117,6 @@ struct ApiKey {
   ProposedGrant proposed_grant = {};
 };
 
-// A token signing key.
 struct SigningKey {
   std::string id = {};
   std::string seed = {};       // 32 bytes, hexadecimal
@@ -132,8 +131,7 @@ inline constexpr char kUserRecords[] = "user/";
 [[nodiscard]] std::string ToJson(const User& user);
 [[nodiscard]] std::string ToJson(const ApiKey& key);
 [[nodiscard]] std::string ToJson(const std::vector<SigningKey>& keys);
-// `text` must be a result of ToJson. The vault guarantees that, because only this service can write
-// to it.
+// `text` must come from ToJson. The vault guarantees that, since only this service can write to it.
 [[nodiscard]] User UserFromJson(std::string_view text);
 [[nodiscard]] ApiKey ApiKeyFromJson(std::string_view text);
 [[nodiscard]] std::vector<SigningKey> SigningKeysFromJson(std::string_view text);

@@ -119,8 +119,8 @@ class UserService {
   [[nodiscard]] AuthResult<User> Create(const Caller& caller, std::string_view name,
                                         std::string_view password, bool is_operator,
                                         std::uint32_t roles = 0);
-  // Replaces the user's roles. Sessions with a removed role end, and keys lose it permanently; a key
-  // with no other permission is revoked.
+  // Replaces the user's roles. Sessions with a removed role end, and keys lose it permanently; a
+  // key with no other permission is revoked.
   [[nodiscard]] AuthResult<User> SetRoles(const Caller& caller, const std::string& name,
                                           std::uint32_t roles);
   [[nodiscard]] AuthResult<User> Find(const std::string& name);

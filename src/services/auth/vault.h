@@ -1,5 +1,4 @@
-// The sealed records of the Auth service. Transactions read and write them and add lines to the
-// audit log.
+// The sealed records and the audit log of the Auth service, changed in transactions.
 //
 // Shape of a stored value: 8 bytes that identify the master key, then the output of seal.h with the
 // record's name as context. A value that is moved to another name cannot be decrypted. Only the
@@ -38,7 +37,7 @@ class Vault {
   static constexpr char kFirstRecord[] = "begun";
   // The number and the hash of the audit log's last line, separated by a space.
   static constexpr char kLogHead[] = "log-head";
-  // Anybody can cause a refusal, so further ones are only counted.
+  // Anybody can cause a refusal, so refusals beyond this limit are counted but not logged.
   static constexpr std::uint64_t kMaxRefusalsPerMinute = 120;
 
   // `next`: the key that replaces `key`. It seals all new writes once the rotation has begun.
@@ -46,11 +45,11 @@ class Vault {
 
   class Transaction {
    public:
-    // Returns the record's text as of the first read, with this transaction's writes. Returns nullopt if there is no such record, or if status() reports
-    // an error.
+    // Returns the record's text as of the first read, with this transaction's writes. Returns
+    // nullopt if there is no such record, or if status() reports an error.
     [[nodiscard]] std::optional<std::string> Read(const std::string& name);
-    // Saves the read of a record that should not exist. Only a commit that writes the record checks
-    // that, and then retries the transaction, which must not assume the same again.
+    // Treats a record as absent without reading it. The commit verifies this only if it writes the
+    // record. If the record exists, the transaction runs again and must not repeat the assumption.
     void AssumeAbsent(const std::string& name) { reads_.try_emplace(name); }
     // A record that exists must be read before it is written or deleted.
     void Write(const std::string& name, std::string text) { writes_[name] = std::move(text); }
@@ -67,7 +66,7 @@ class Vault {
     void Log(std::string members) { lines_.push_back(std::move(members)); }
     // As Log, within kMaxRefusalsPerMinute. The line says how many were left out before it.
     void LogRefusal(std::string members);
-    // These decide how full the store may be (RecordPriority). An addition outranks a revocation.
+    // These set the commit's RecordPriority. MarkAsRevocation does not override the other two.
     void MarkAsAddition() { priority_ = RecordPriority::kAddition; }
     void MarkAsSurplus() { priority_ = RecordPriority::kSurplus; }
     void MarkAsRevocation() {
@@ -153,7 +152,7 @@ class Vault {
   // How many damaged records ListChanged has found so far. Each was reported on stderr.
   [[nodiscard]] std::size_t DamagedRecords() const;
 
-  // Fails while the store may hold sessions, users and keys that a loss has revived.
+  // kOnHold while the store may have lost revocations of sessions, users or keys; or kStoreFailed.
   [[nodiscard]] AuthResult<void> CheckRevocations();
 
   // The last error of the store; Ok if it works.

@@ -13,20 +13,20 @@
 namespace lockstep {
 
 using OnDelivery = std::function<void(const ClusterOutcome&)>;
-// Receives nullopt from a cluster whose version or rules log no marks.
+// Receives nullopt if the cluster's version or rules do not log marks (QueuedAction::Mark).
 using OnProgress = std::function<void(const std::optional<ActionQueue::Progress>&)>;
 
 // Calls `done`, or else `failed` with a pending outcome.
 void ReadActionProgress(OperatorCalls& calls, const std::string& cluster, const OnProgress& done,
                         const OnDelivery& failed);
 
-// Whether the action must go out although ReadActionProgress has failed like this: during a long
-// outage of the Auth service, the Coordinator's key can only halt and cancel.
+// Whether to deliver the action although ReadActionProgress ended in `failure`. During a long Auth
+// service outage, the Coordinator's key can still halt and cancel, but cannot read the progress.
 [[nodiscard]] bool MustSkipProgress(const QueuedAction& action, const ClusterOutcome& failure);
 
-// Calls `done` once. After a pending outcome, the action may or may not have executed; it is safe to deliver it again.
-// With `logs_marks`, the cluster is at due.expected. It then skips an action that it has executed,
-// and has logged the action's mark before any final outcome.
+// Calls `done` once. After a pending outcome the action may have executed, and is safe to deliver
+// again. `logs_marks` requires that the cluster is at due.expected. An action that the cluster has
+// executed is then skipped, and the action's mark is logged before any final outcome.
 void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, bool logs_marks,
                    const OnDelivery& done);
 

@@ -4,10 +4,11 @@
 // in between, any Coordinator sends it again with the same nonce. A cluster that is down delays
 // only its own actions.
 //
-// Each cluster logs the mark of its last action. A cluster that is behind the queue's record has
-// lost actions. A mark that the queue does not know shows that the queue has lost some; the driver
-// then queues the freezes of that cluster again.
-// Threads: the owner calls Stop; everything else, including callbacks, runs on the loop. The store is used on a worker thread.
+// Each cluster logs the mark of its last action: the action's time (QueuedAction::Mark). A mark
+// below the queue's record shows that the cluster has lost actions. An unknown mark shows that the
+// queue has lost some; the driver then queues that cluster's freezes again.
+// Threads: the owner calls Stop; everything else, including callbacks, runs on the loop. The store
+// is used on a worker thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
 
@@ -61,16 +62,16 @@ class ActionDriver {
   // seconds. The text of an error says whether the action may have been queued.
   void Submit(const QueuedAction& action, const OnAction& done);
   void List(bool only_pending, const OnList& done);
-  // Queues the freezes that a cluster at `mark` has made by itself, except where an operator has
-  // decided since. Calls `done` with whether the store has taken them all.
+  // Queues the freezes that a cluster's engine had made at `mark`, unless an operator has set the
+  // status since. Calls `done` with whether all were stored.
   void SpreadFreezes(std::vector<FrozenCustomer> customers, std::uint64_t mark,
                      const std::function<void(bool)>& done);
   // Makes the queue restrict exactly these accounts, which the custody cluster has shown at `mark`.
   // Calls `done` with whether the store has taken all changes.
   void SpreadRestrictions(std::set<std::uint64_t> accounts, std::uint64_t mark,
                           const std::function<void(bool)>& done);
-  // Queues those decisions of a cluster at `mark` that an operator has sent to its node. Calls `done`
-  // with the decisions that need no further call.
+  // Queues the statuses that operators set directly on `cluster`, as read at `mark`. Calls `done`
+  // with the decisions that are settled; pass the others again later.
   void SpreadDecisions(const std::string& cluster, std::uint64_t mark,
                        std::vector<AccountDecision> decisions,
                        const std::function<void(const std::vector<AccountDecision>&)>& done);

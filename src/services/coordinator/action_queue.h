@@ -6,12 +6,12 @@
 //   action/<number>          an action and its outcomes; never deleted
 //   action-status/<account>  the number of the last action that set the account's status
 //   action-status/markets    the same for the status of all markets
-//   action-debtor/<account>  the number of the action that restricts the account until a debt is paid
+//   action-debtor/<account>  the number of the action that restricts the account for a debt
 //
-// A cluster that joins starts at the first action. Of those before its time, it receives only the
-// assets, their renamings, and the freezes and restrictions that are still in force. A cluster that leaves the map
-// loses its place.
-// A cluster that has lost entries starts again in the same way, and also gets a lost halt in force.
+// A new cluster starts at the first action. Of the actions queued before it joined, it gets only
+// the assets, their renamings, and the freezes and restrictions still in force. A cluster that has
+// lost entries starts over in the same way, and also gets a lost halt that is still in force. A
+// cluster that leaves the map loses its place.
 // Errors: those of the store. After an error, a change may or may not have been stored.
 // Threads: any; all methods block on the store.
 #pragma once
@@ -48,7 +48,7 @@ class ActionQueue {
     std::string cluster;
     Progress expected;
     std::optional<QueuedAction> action = {};
-    // The cluster is the action's origin. Executing it again could undo a later command there.
+    // The action came from this cluster. Executing it again could undo a later command there.
     bool needs_only_mark = false;
   };
 
@@ -71,12 +71,12 @@ class ActionQueue {
   [[nodiscard]] Status Align(const Due& due, const Progress& found);
   // Whether the queue has the action with this mark. If not, the store has gone back.
   [[nodiscard]] Result<bool> Knows(std::uint64_t mark);
-  // Whether the queue has neither this freeze of a cluster at `mark`, nor a later decision.
+  // Whether to queue a freeze seen at `mark`: the queue has no freeze and no newer status for it.
   [[nodiscard]] Result<bool> LacksFreeze(const QueuedAction& freeze, std::uint64_t mark);
   // Appends the freeze if the queue lacks it.
   [[nodiscard]] Status RecoverFreeze(QueuedAction freeze, std::uint64_t mark);
   // Appends a status that its origin showed at `mark`, unless the queue has it or a later decision.
-  // An account is enabled only if the queue has frozen it. Returns false if it is too early to tell.
+  // Enables an account only if the queue has frozen it. Returns false if it is too early to tell.
   [[nodiscard]] Result<bool> AdoptStatus(QueuedAction action, std::uint64_t mark);
   // Appends the restriction, unless the queue has one in force for the account.
   [[nodiscard]] Status Restrict(QueuedAction restriction);

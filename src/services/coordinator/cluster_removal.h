@@ -13,13 +13,12 @@ namespace lockstep {
 
 struct ClusterRemoval {
   std::string cluster;
-  // If not, and no peer has dealt with it, it is only a name in the map.
+  // If false, and no peer has had transfers with the cluster, the check passes without asking it.
   bool has_responded = false;
   std::vector<std::string> peers = {};
 };
 
-// Calls `done` once. kAlreadyExists: the cluster holds funds or has open transfers, or a cluster
-// cannot tell.
+// Calls `done` once. kAlreadyExists: the cluster has funds or open transfers, or a query failed.
 void CheckRemoval(OperatorCalls& calls, const ClusterRemoval& removal,
                   const std::function<void(const Status&)>& done);
 

@@ -1,11 +1,10 @@
 // Watches the clusters for lost log entries (docs/recover/timelines.md).
 //
-// It polls each leader's timeline; OperatorCalls adds the last point to that request. A cluster
-// that lacks a transfer or migration that a peer knows begins a timeline. A cluster on a new timeline is
-// compared with all others: if nothing differs, its transfers go on; otherwise it is held, with
-// closed markets, until an operator reconciles it. A cluster that waits after a start may open once
-// it has every action and revocation that the queue or a peer knows.
-// Any number of Coordinators may do this at once.
+// The witness polls each leader's timeline; OperatorCalls adds the last point to that request. A
+// cluster that lacks a transfer or migration known to a peer begins a timeline, and is then
+// compared with all others. If nothing differs, its transfers resume; otherwise its markets stay
+// closed until an operator reconciles it. A restarted cluster may open once it has every action and
+// revocation that the queue or a peer knows. Any number of Coordinators may run at once.
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
@@ -40,35 +39,35 @@ class ClusterWitness {
   void Follow(const PartitionMap& map);
   // Counts how often a cluster has begun a timeline or a wait, or has ended one.
   [[nodiscard]] std::uint64_t era() const { return era_; }
-  // A peer's log contradicts what this cluster said in that era, so the cluster has gone back.
-  // A reconciliation may have mended a conflict of an earlier era; if not, the conflict recurs.
+  // Begins a timeline on `cluster`, whose response in `era` a peer's log contradicts. Ignores an
+  // earlier era: a reconciliation may have fixed that conflict, and if not, the conflict recurs.
   void OnConflict(const std::string& cluster, std::uint64_t era);
-  // Call with each reading of the action queue. Transfers go on only after the lost freezes.
+  // Call after each read of the action queue. Transfers resume only once lost freezes are restored.
   void OnQueue(const std::vector<ActionQueue::Due>& queue) { queue_ = queue; }
 
   [[nodiscard]] const Latest& latest() const { return latest_; }
-  // True until each cluster has been polled, and then while one holds its keys. Stays false once no
-  // cluster awaits revocations.
+  // True until each cluster has been polled, and then while any cluster has its keys on hold
+  // (auth/key_hold.h). Stays false once no cluster awaits revocations.
   // Threads: any.
   [[nodiscard]] bool MayLackRevocations() const { return may_lack_revocations_; }
 
  private:
   void Poll(const std::string& cluster);
   void OnFacts(const ClusterFacts& facts, const Latest& earlier);
-  // Compares the two logs of each finished migration once. No point shows its loss if the
-  // Coordinator has gone back together with a cluster.
+  // Compares the source's and the target's record of each finished migration, once. Points cannot
+  // reveal a lost migration if the Coordinator was restored together with a cluster.
   void CheckNextMigration();
   void OnMigrationStates(const ListedMigration& migration, std::uint64_t era,
                          const std::string& source_json, const std::string& target_json);
   void Compare();
   // Reads all pages of compared_[index] and of the clusters after it.
   void ReadPages(std::size_t index);
-  // A late delivery still passes a waiting cluster, and makes the reads disagree. So this reads the
-  // transfer numbers of each waiting cluster again, and judges only if none has changed.
+  // A waiting cluster still accepts a delayed transfer, which makes the reads disagree. So this
+  // rereads each waiting cluster's transfer numbers, and calls Judge only if none has changed.
   void Confirm(std::size_t index);
   void Judge();
   void EndComparison();
-  // Whether the queue has caught up with `facts`, and has nothing due if those are of `cluster`.
+  // Whether the queue knows the progress in `facts`. For `cluster` itself, no action may be due.
   [[nodiscard]] bool IsQueueAligned(const ClusterFacts& facts, const std::string& cluster) const;
   void ConfirmStart(const ClusterFacts& facts, const Latest& earlier);
   void ConfirmKeys(const ClusterFacts& facts);

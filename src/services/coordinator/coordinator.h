@@ -1,5 +1,4 @@
-// The Coordinator service, without its listener: it records which cluster owns each symbol, and
-// reports which nodes lead. docs/reference/openapi-coordinator.yaml describes its API.
+// The Coordinator service, without its listener.
 //
 // Shape: everything runs on the given loop, except for the store's threads. Trading does not depend
 // on the Coordinator, because nodes and clients keep the last map.

@@ -2,7 +2,7 @@
 // Before rules 10, that cluster freezes the customer instead, and only an operator ends the freeze.
 //
 // The custody cluster's log has the shortfall and the status, so it does not matter who sent the
-// reversal, or whether a Coordinator was running then. Any number of Coordinators may watch at once.
+// reversal, or whether a Coordinator was running then. Several Coordinators may watch at once.
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once

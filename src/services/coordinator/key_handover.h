@@ -1,8 +1,8 @@
-// Tells when a cluster that has started again has every revocation that a peer knows.
+// Decides when a restarted cluster has every key revocation that a peer knows.
 //
-// The cluster's disks may have gone back together with the Auth service's store. A node agrees with
-// the store only after it has repaired it. So each peer must agree with the store after the start,
-// and the cluster itself after that.
+// The cluster's disks and the Auth service's store may have been restored together. A node syncs
+// its keys with the store only after it has added the revocations that the store lacks. So each
+// peer must sync after the restart, and the restarted cluster must sync after all of them.
 // Threads: one. All times are monotonic.
 #pragma once
 
@@ -17,11 +17,11 @@ namespace lockstep {
 
 class KeyHandover {
  public:
-  // The cluster's keys agreed with the store at this time, or later.
+  // Records that the cluster's keys were in sync with the store at this time or later.
   void OnSynced(const std::string& cluster, std::int64_t synced_ns) {
     synced_ns_[cluster] = synced_ns;
   }
-  // The cluster no longer waits, or may have started once more.
+  // Call when the cluster no longer waits, or may have restarted again.
   void Reset(const std::string& cluster) { waits_.erase(cluster); }
 
   // Call repeatedly while `cluster`, one of `all`, waits. Returns true once it has the revocations.

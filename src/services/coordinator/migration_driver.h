@@ -42,7 +42,7 @@ class MigrationDriver {
   [[nodiscard]] std::string StallReason(const std::string& symbol) const;
 
  private:
-  // This runs ahead of the delivered rows, so it must not outlive a job that fails.
+  // Advances before the target has accepted the rows, so it must be discarded when a job fails.
   struct CopyProgress {
     std::int64_t position = 0;  // everything up to this source log position is copied
     std::string place;          // the history cursor

@@ -1,7 +1,7 @@
 // Sends a Coordinator's requests to cluster leaders, signed with an operator key.
 //
-// The responses reflect committed log entries. Each request carries the last point that its cluster
-// has handed out, so a cluster that has gone back begins a timeline before it executes anything.
+// The responses reflect committed log entries. Each request carries the last point seen from its
+// cluster, so a cluster that has lost entries begins a timeline before it executes anything.
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.
 #pragma once
@@ -38,8 +38,8 @@ class OperatorCalls {
   // Returns false if there will never be a key.
   [[nodiscard]] bool MaySend() const { return key_ != nullptr; }
   [[nodiscard]] bool HasKey() const { return MaySend() && key_().has_value(); }
-  // Whether the key has RELAY. The clusters then ask it for no second operator, so the Coordinator
-  // must ask for one itself.
+  // Whether the key has RELAY. The clusters exempt such a key from the two-operator rule, so the
+  // Coordinator must enforce the rule itself.
   [[nodiscard]] bool HasRelayRole(const KeyStore& keys) const;
 
   // Send calls `done` with the body of a 200 response, and otherwise `failed` with the reason.

@@ -1,4 +1,4 @@
-// Sends the parts of a migrating symbol to the target, while the next ones are read from the source.
+// Sends a migrating symbol's parts to the target, while the next ones are read from the source.
 // One request is in flight at a time, so the parts keep their order.
 //
 // Threads: the loop thread.

@@ -48,8 +48,8 @@ struct QueuedAction {
   std::uint64_t store_timeline = 0;  // when the operator queued it
   ActionOrigin origin = {};
 
-  // What a cluster logs once it has executed the action; 0: nothing. It is the time, because a
-  // restored queue reuses its numbers.
+  // The id that a cluster logs once it has executed the action; 0: none. The id is the action's
+  // time, not its number, because a restored queue reuses numbers.
   [[nodiscard]] std::uint64_t Mark() const {
     return is_ordered ? static_cast<std::uint64_t>(time_ms) : 0;
   }

@@ -1,4 +1,4 @@
-// `lockstep admin reconcile`: ReconcileMoney, and the freezes and the map before it reopens.
+// `lockstep admin reconcile`: runs ReconcileMoney, and aligns freezes and the map before reopening.
 // Threads: runs on the caller's thread, and blocks.
 #pragma once
 

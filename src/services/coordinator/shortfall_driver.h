@@ -1,12 +1,12 @@
 // Fetches the funds that a leader's waiting orders lack (docs/operate/clusters.md, "Orders and
 // wallets").
 //
-// A round takes the leader's shortfalls, asks the other clusters in turn to transfer them, and tells
-// the leader when the transfers have arrived. TransferDriver polls the clusters and completes the
-// transfers. A lost round loses no funds: its orders time out.
+// A round takes the leader's shortfalls, asks the other clusters in turn to transfer them, and
+// tells the leader when the transfers have arrived. TransferDriver polls the clusters and completes
+// the transfers. A lost round loses no funds: its orders time out.
 //
-// A request waits at each leader for the next shortfall. Each round adds lines to the audit logs, so
-// such requests start at most ten rounds a second in the long run. The polls find the rest.
+// A long poll at each leader waits for the next shortfall. Rounds fill the audit logs, so long
+// polls start at most ten a second on average. The regular polls find the other shortfalls.
 //
 // Threads: the loop thread.
 // Lifetime: same as ClusterCalls.

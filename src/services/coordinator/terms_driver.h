@@ -1,9 +1,9 @@
 // Keeps each customer's fees and status equal on all clusters, and reports what still differs.
 //
-// The clusters' logs hold the terms with the times of their changes. So it does not matter where an
-// operator set a term, and a restored or new cluster catches up. Any number of Coordinators may run
-// at once. Each cluster has its own rounds, so a cluster that is down delays no other.
-// A status is not copied: it joins the action queue, which orders it among the other decisions.
+// Each log records the terms (admin/customer_term.h) with the times of their changes. So an
+// operator may set a term on any cluster, and a restored or new cluster catches up. Any number of
+// Coordinators may run at once. Clusters are polled independently, so an outage delays no other. An
+// account status is not copied, but goes through the action queue, which orders all statuses.
 // Threads: the loop thread; any thread may call differences().
 // Lifetime: same as ClusterCalls.
 #pragma once

@@ -35,7 +35,7 @@ struct TermsPlan {
   std::set<std::string> differences;                        // that only an operator can settle
 };
 
-// Without `has_all_clusters`, some volume may be unknown, so the plan lowers none.
+// Without `has_all_clusters`, some trading volume may be unknown, so the plan lowers no volume.
 [[nodiscard]] TermsPlan PlanTerms(const std::map<std::string, ClusterTerms>& clusters,
                                   bool has_all_clusters);
 

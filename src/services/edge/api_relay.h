@@ -1,10 +1,9 @@
-// The WebSocket API for clients that know only one address. Each message is forwarded to the leader
-// of the cluster that can serve it; one socket carries all clusters' user data streams.
+// Relays the WebSocket API to the clusters' leaders. One socket carries all user data streams.
 //
 // A client has one connection to each cluster that it uses, opened on demand. Account-wide requests
-// go to all clusters, and their responses are merged (merged_read.h). A request for a symbol that has
-// just migrated is sent again, to the new owner. A subscription leaves out unreachable clusters, and
-// its balances are sums (stream_balances.h).
+// go to all clusters, and their responses are merged (merged_read.h). A request for a symbol that
+// has just migrated is sent again, to the new owner. A subscription leaves out unreachable
+// clusters, and its balances are sums (stream_balances.h).
 //
 // When a connection to a cluster closes:
 // - Outstanding requests fail with "execution status unknown".

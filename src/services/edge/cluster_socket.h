@@ -36,7 +36,7 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
     // If `was_open`, the cluster may have executed what was sent. Otherwise no leader was found in
     // time, and nothing was sent.
     std::function<void(bool was_open)> ended;
-    // Precedes `ended` if a node rejects the handshake with status 400. If null, the socket retries.
+    // Precedes `ended` if a node rejects the handshake with status 400. Null: the socket retries.
     std::function<void(const std::string& body)> refused = nullptr;
   };
   // Timeouts for finding a leader. The short one is for a cluster that recently had none.

@@ -3,8 +3,8 @@
 // messages pass through unchanged.
 //
 // When the upstream connection closes, the client is closed with 1012. Standard clients reconnect,
-// as they do with a node. If the node rejects the URL, the client gets the node's error as a message,
-// and is closed with 1008.
+// as they do with a node. If the node rejects the URL, the client gets the node's error as a
+// message, and is closed with 1008.
 //
 // Threads and lifetime: same as ApiRelay.
 #pragma once

@@ -3,9 +3,9 @@
 //
 // The clusters respond at different moments. Their responses fit together if both of these hold:
 // - No cluster has taken a step of a migration since before the read was sent.
-// - No cluster has received a transfer that its source has yet to send, or has finished one that its
-//   target has yet to receive. The numbers cover all accounts, so a busy exchange may fail this test
-//   often. Two rounds between which the account has not changed therefore pass it too.
+// - No cluster has received a transfer that its source has yet to send, or finished one that its
+//   target has yet to receive. The numbers cover all accounts, so a busy exchange may fail this
+//   test often. Two rounds between which the account has not changed therefore pass it too.
 //
 // Threads: one loop.
 #pragma once
@@ -37,8 +37,8 @@ class CrossingsCheck {
 
   // ---- of the last round ----
 
-  // What the sums of the balances lack: funds on their way are free, and a migrating order locks its
-  // funds once.
+  // What to add to the summed balances, so that funds in transit count as free, and the funds that
+  // a migrating order locks count only once.
   [[nodiscard]] BalanceSums Corrections() const;
   [[nodiscard]] bool HasFrozenSymbols(const std::string& cluster) const {
     const std::optional<Crossings>& crossings = last_.at(cluster);

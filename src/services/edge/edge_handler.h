@@ -1,5 +1,4 @@
-// REST for clients that know only one address. Each request is forwarded to the cluster that can
-// serve it; requests that span clusters go to all, and the responses are merged.
+// Relays REST requests to the clusters, for clients that know only one address.
 //
 // A request for a symbol goes to the owning cluster, and to its leader if the request is signed.
 // Account-wide and all-symbol queries need all clusters (merged_read.h). In a partial response, the

@@ -1,8 +1,7 @@
 // Makes one response out of the responses of several clusters, on REST and on the WebSocket API.
 //
-// The response is whole, or it is an error. Only if partial responses are allowed does it leave out
-// a cluster that has failed. A request about an account is repeated until the responses fit together
-// (crossings_check.h).
+// A failed cluster makes the response an error, unless partial responses are allowed. A request
+// about an account is repeated until the responses fit together (crossings_check.h).
 //
 // Threads: one loop.
 #pragma once

@@ -34,10 +34,8 @@ class RedundantStream {
   // `name` is the stream name, such as "btcusdt@trade".
   explicit RedundantStream(std::string_view name);
 
-  // Handles a message from the primary line. Returns the message to deliver, or nullopt for a
-  // duplicate.
+  // Returns the message to deliver, or nullopt for a duplicate.
   [[nodiscard]] std::optional<std::string> OnPrimary(std::string_view payload);
-  // Handles a message from the backup line.
   void OnBackup(std::string_view payload, std::int64_t now_ns);
   // Promotes the backup line after the primary has failed, and returns the buffered messages.
   [[nodiscard]] std::vector<std::string> Switch();

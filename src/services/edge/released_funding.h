@@ -1,6 +1,6 @@
 // Keeps requests funded during an upgrade, on a cluster whose nodes still run release 0.4. Such a
-// leader fetches no funds for REST or the WebSocket API, but reports the shortfall: kMayTransferHeader
-// in cluster_routing.h.
+// leader fetches no funds for REST or the WebSocket API, but reports the shortfall:
+// kMayTransferHeader in cluster_routing.h.
 //
 // Threads: the loop thread.
 #pragma once
@@ -17,7 +17,7 @@
 
 namespace lockstep {
 
-// Attempts count from 0. This one is sent as the client sent it, and gets the usual rejection.
+// Attempts count from 0. The last sends the client's request unchanged, to get the usual rejection.
 inline constexpr int kLastFundingAttempt = 10;
 
 struct ReleasedShortfall {
@@ -30,8 +30,8 @@ struct ReleasedShortfall {
   std::function<void(int attempt)> resend;
 };
 
-// `errors` is an object with the member "missing", or an array with some. If it is, asks the other
-// clusters for the funds, calls `resend` later, and returns true.
+// If `errors`, an object or an array of objects, has a member "missing": asks the other clusters
+// for the funds, calls `resend` later, and returns true.
 [[nodiscard]] bool FetchShortfall(IoThread& loop, const PartitionState& state,
                                   const rapidjson::Value& errors, ReleasedShortfall request);
 

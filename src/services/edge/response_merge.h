@@ -1,7 +1,6 @@
 // Merges the JSON responses of several clusters into one.
 //
-// A response that cannot be parsed is skipped, since the other clusters' responses are still
-// correct.
+// A malformed response is skipped, since the other clusters' responses are still correct.
 // Threads: any.
 #pragma once
 

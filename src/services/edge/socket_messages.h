@@ -47,7 +47,7 @@ struct ResponseHead {
 // `texts`: the response of each cluster.
 [[nodiscard]] std::vector<ClusterResponse> ReadResponses(
     const std::map<std::string, std::string>& texts);
-// Puts a merged result or error into the envelope of the response that it is like.
+// Puts a merged result or error into the envelope of the response that `merged.like` selects.
 [[nodiscard]] std::string WriteMerged(const std::map<std::string, std::string>& texts,
                                       const MergedRead::Merged& merged);
 

@@ -1,5 +1,4 @@
-// Presents all clusters' market streams as one StreamFeed, so sessions need not know about
-// clusters.
+// Presents all clusters' market streams as one StreamFeed, which hides the clusters from sessions.
 //
 // Each stream comes from two nodes of its cluster, if it has two, so that no message is lost when a
 // node fails (redundant_stream.h). While a symbol migrates, its numbered streams come from both

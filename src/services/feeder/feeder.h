@@ -1,7 +1,7 @@
-// Posts prices from several sources to the index of a perpetual contract. Each feed has its own
-// key.
+// Posts prices from several sources, each with its own key, to the index of a perpetual contract.
 //
-// A feed posts only when its source has sent or confirmed a price. If a source is silent or broken, the engine expires the feed's price, so no stale price props up the index.
+// A feed posts only when its source has sent or confirmed a price. If a source is silent or broken,
+// the engine expires the feed's price, so no stale price props up the index.
 // Threads: one per feed and one per venue connection, while RunFeeder runs.
 #pragma once
 

@@ -26,8 +26,9 @@ class PriceSource {
   [[nodiscard]] virtual Result<VenuePrice> Current() = 0;
 };
 
-// A venue is not connected before the first call of Current. For a file, loads all rows of `symbol`;
-// that call starts to replay them at their recorded pace, and each price holds until the next one.
+// A venue is not connected before the first call of Current. For a file, loads all rows of
+// `symbol`; that call starts to replay them at their recorded pace, and each price holds until the
+// next one.
 // Errors: see ParseSubscription and ReadPriceFile.
 // Lifetime: `clock` outlives the source.
 [[nodiscard]] Result<std::unique_ptr<PriceSource>> OpenPriceSource(std::string_view source,

@@ -25,8 +25,8 @@ struct PriceBasis {
 
 class VenueActivity {
  public:
-  // Returns when that book or trade appeared; 0: unknown. `time_ns` is the message's time, which
-  // dates only the first one. All times are since 1970.
+  // Returns when this book or trade first appeared; 0: unknown. The message's `time_ns` dates only
+  // the first book or trade, and `now_ns` dates each change. All times are since 1970.
   [[nodiscard]] std::int64_t Note(const PriceBasis& basis, std::int64_t time_ns,
                                   std::int64_t now_ns) {
     Last& last = basis.kind == PriceBasis::Kind::kBook ? book_ : trade_;

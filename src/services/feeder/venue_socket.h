@@ -28,8 +28,8 @@ class VenueSocket {
   [[nodiscard]] std::int64_t retry_after_ns() const { return retry_after_ns_; }
 
   [[nodiscard]] Status Send(std::string_view text);
-  // Returns the next message, valid until the next call, or nullopt if none is complete yet. Responds to
-  // the venue's ping frames.
+  // Returns the next message, valid until the next call, or nullopt if none is complete yet.
+  // Responds to the venue's ping frames.
   [[nodiscard]] Result<std::optional<std::string_view>> Receive(std::int64_t timeout_ms);
 
  private:

@@ -1,8 +1,7 @@
 // A non-negative decimal number with 18 significant digits, from 1e-60 to 1e60.
 //
-// Venues quote more decimals than the index keeps, and a multiplier can make them count. A price
-// therefore stays a WideDecimal until it is posted, and is rounded to 1e-8 only then. Digits beyond
-// the 18th are dropped.
+// Venues quote more decimals than the index keeps, and a multiplier can make them count, so a price
+// stays a WideDecimal until it is posted. Digits beyond the 18th are dropped.
 // Threads: any.
 #pragma once
 

@@ -1,9 +1,9 @@
-// Forwards registration, login and key management to the Auth service, for clients that know only
-// one address.
+// Forwards clients' registration, login and key management requests to the Auth service.
 //
 // These requests are not safe to repeat: a second refresh ends the session, and a second POST key
 // creates another key. So each request has a connection of its own, and goes to the next service
-// only if it is a GET or no service has received it. Otherwise the client gets 503. A probe keeps requests away from a silent service.
+// only if it is a GET or no service has received it. Otherwise the client gets 503. A probe keeps
+// requests away from a silent service.
 //
 // Threads: the loop thread.
 // Lifetime: same as HttpClient.

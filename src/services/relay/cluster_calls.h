@@ -1,5 +1,4 @@
-// Forwards requests unchanged to the node that can serve them. The edge and the Coordinator use it
-// for clients that know only one address.
+// Forwards requests unchanged to the node that can serve them.
 //
 // A signed request goes to its cluster's leader: the node that last responded as leader, otherwise
 // the hinted leader. The relay follows a 307, tries another node if one is unreachable, and resends

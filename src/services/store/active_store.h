@@ -1,9 +1,8 @@
-// A backend as a service sees it: prepared before its first use, and closed while it moves.
+// Wraps a backend: prepares it before its first use, and refuses requests while the store moves.
 //
-// After a move (store_move.h), versions continue above the source's, whose points count as
-// forgotten. A node therefore reads the keys again, and does not take the store for a restored one.
-// An instance that runs during a move confirms no commit after the source's retirement, and stops
-// reading within a second.
+// After a move (store_move.h), versions continue above the source's, for which HasForgotten is
+// true. A node therefore rereads the keys, and does not take the store for a restored one. Once the
+// source is retired, a running instance confirms no commit, and stops reading within a second.
 #pragma once
 
 #include <atomic>
@@ -26,8 +25,8 @@ namespace lockstep {
 
 class ActiveStore final : public RecordStore {
  public:
-  // Runs on the backend before any other request, until it has succeeded. Several threads may run it
-  // at once.
+  // Runs on the backend before any other request, until it has succeeded. Several threads may run
+  // it at once.
   using Preparation = std::function<Status(RecordStore&)>;
 
   ActiveStore(std::unique_ptr<RecordStore> backend, Preparation prepare, const Clock& clock)

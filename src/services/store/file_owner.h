@@ -8,9 +8,8 @@
 
 namespace lockstep {
 
-// If this process runs as root, changes the open file's owner to the owner of its directory.
-// Without this, a command run as root would leave files that the service cannot open. Errors:
-// kIoError.
+// If this process runs as root, gives the open file to the owner of its directory. Otherwise a
+// command run as root would leave files that the service cannot open. Errors: kIoError.
 [[nodiscard]] Status ChownToDirectoryOwner(int fd, const std::string& path);
 
 }  // namespace lockstep

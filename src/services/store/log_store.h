@@ -25,7 +25,7 @@
 
 namespace lockstep {
 
-// Sends a sealed request to one node, and returns the body of the response. kUnavailable: a timeout.
+// Sends a sealed request to one node, and returns the response's body. kUnavailable: a timeout.
 using RecordLink =
     std::function<Result<std::string>(const std::string& request, std::int64_t timeout_ms)>;
 

@@ -45,7 +45,7 @@ struct StoreLocation {
     const StoreLocation& location, const Clock& clock,
     ActiveStore::Preparation prepare_log = nullptr);
 
-// For a store in the log. False if the directory or a leader knows of records.
+// Whether a store in the log may be new. False if the directory or a leader knows of any records.
 [[nodiscard]] bool MayBeNewStore(const StoreLocation& location, const Clock& clock);
 
 // Runs MoveRecords (store_move.h), and adds `.moved` to the name of a retired file, so that earlier

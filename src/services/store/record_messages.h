@@ -1,7 +1,7 @@
 // The requests of a LogStore and the responses of a node: docs/reference/formats/records.md.
 //
-// Both are sealed with a key that derives from the members' secret. A response opens only with its
-// request's challenge. A request needs a recent ticket of the node, so nobody can replay it later.
+// Both are sealed with a key derived from the members' secret. A response decrypts only with its
+// request's challenge. To stop later replays, a request needs a recent ticket: the node's clock.
 // Threads: pure functions.
 #pragma once
 
@@ -62,8 +62,8 @@ struct RecordResponse {
   // For a list, the version of the last record examined, or 0 at the end. For a commit, how many
   // bytes of the batch the node has. For a point, RecordStore::Room.
   std::uint64_t next = 0;
-  // Writes as in record_batch.h, with the records' versions. For a point, the id of the first account
-  // that has funds; an older node leaves it empty.
+  // Writes as in record_batch.h, with the records' versions. For a point, the id of the first
+  // account that has funds; an older node leaves it empty.
   std::string records = {};
 };
 

@@ -30,8 +30,8 @@ struct RecordWrite {
   std::string name = {};
   std::optional<std::vector<std::byte>> value = {};  // nullopt deletes the record
   std::uint64_t expected_version = 0;  // the version that was read; 0: the record must not exist
-  RecordPriority priority = RecordPriority::kChange;  // the first write's counts for the commit
-  std::uint64_t server = 0;  // likewise: the only Server that may execute the commit; 0: any
+  RecordPriority priority = RecordPriority::kChange;  // a commit uses its first write's value
+  std::uint64_t server = 0;  // in the first write: the only Server that may commit; 0: any
 };
 
 struct ChangedRecords {
@@ -60,17 +60,16 @@ class RecordStore {
                                                            std::size_t limit) = 0;
   // Returns the point after the last commit.
   [[nodiscard]] virtual Result<StorePoint> Last() = 0;
-  // Whether this point is in the store's history. Also returns false if the point is too old to
-  // check.
+  // Whether this point is in the store's history. Also false if the point is too old to check.
   [[nodiscard]] virtual Result<bool> WasAt(const StorePoint& point) = 0;
   // Whether WasAt can no longer check a point with this version.
   [[nodiscard]] virtual Result<bool> HasForgotten(std::uint64_t version) = 0;
   // Changes whenever the log that holds the store may have lost commits. 0: it never has, or the
   // store is not in a log.
   [[nodiscard]] virtual Result<std::uint64_t> Timeline() { return 0; }
-  // A random id of the node process that serves a log, or 0. A log that goes back gets another one.
+  // A random id of the node process that serves the log, or 0. It changes if the log loses entries.
   [[nodiscard]] virtual Result<std::uint64_t> Server() { return 0; }
-  // Whether the log may have gone back, and its peers have not returned their revocations yet.
+  // Whether the log may have lost revocations that the other clusters have not yet restored.
   [[nodiscard]] virtual Result<bool> MayLackRevocations() { return false; }
   // The bytes that additions may still take; nullopt: only the disk limits the store.
   [[nodiscard]] virtual Result<std::optional<std::uint64_t>> Room() { return std::nullopt; }
@@ -85,8 +84,8 @@ class RecordStore {
   }
 
   // The writes are durable when this returns. kAlreadyExists: a record does not have the expected
-  // version, or the server has changed, and nothing was written. kInvalidArgument: the store is full.
-  // After any other error, the writes may or may not have happened.
+  // version, or the server has changed, and nothing was written. kInvalidArgument: the store is
+  // full. After any other error, the writes may or may not have happened.
   [[nodiscard]] virtual Status Commit(std::span<const RecordWrite> writes) = 0;
 };
 

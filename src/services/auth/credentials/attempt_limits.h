@@ -50,7 +50,7 @@ class AttemptLimits {
   // Requires that CountAddress has allowed the attempt.
   [[nodiscard]] std::optional<std::uint32_t> CountPassword(const AttemptSource& source,
                                                            std::int64_t wall_ns);
-  // Counts nothing. A code is short, so all unfamiliar addresses get the attempts of one.
+  // Counts nothing. A code is short, so all unfamiliar addresses share a single address's limit.
   [[nodiscard]] std::optional<std::uint32_t> WaitForCode(const AttemptSource& source,
                                                          std::int64_t wall_ns);
   void RecordWrongCode(const AttemptSource& source, std::int64_t wall_ns);
@@ -76,7 +76,7 @@ class AttemptLimits {
   AttemptSettings settings_;
   std::mutex mutex_;
   Counts by_address_{kNsPerMinute};
-  // The new keys of a full table share one count, so a stranger must not reach the familiar ones.
+  // A full table's new keys share one count, so strangers must not be able to fill `familiar_`.
   Windows familiar_;
   Windows unfamiliar_;
   Windows unfamiliar_by_name_;

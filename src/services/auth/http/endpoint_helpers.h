@@ -1,5 +1,4 @@
-// Helpers for the service's endpoints: they authenticate the caller, read the request and write the
-// JSON response.
+// Helpers with which endpoints authenticate the caller, read the request and write the response.
 //
 // Threads: any.
 #pragma once
@@ -58,9 +57,8 @@ Response AsUser(AuthService& service, const AuthRequest& request, const Action& 
                 "This session has limited permissions and cannot change anything here.");
 }
 
-// AsUser for requests with a body: calls `read(body)` first, then `action(user, fields)`. These
-// requests can grant permissions, so a session with fewer than the default permissions may not send
-// them.
+// AsUser for requests with a body: calls `read(body)`, then `action(user, fields)`. These requests
+// can grant permissions, so the session needs at least the default permissions.
 template <class Read, class Action>
 Response AsUser(AuthService& service, const AuthRequest& request, const Read& read,
                 const Action& action) {

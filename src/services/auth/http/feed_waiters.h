@@ -32,7 +32,7 @@ class FeedWaiters {
 
   // Handles a request for kFeedPath.
   void Handle(std::string_view query, std::shared_ptr<HttpResponder> responder);
-  // Handles a POST to that path.
+  // Handles a gateway's report: a POST to kFeedPath.
   void HandleReport(std::string_view body, const std::shared_ptr<HttpResponder>& responder);
   void Stop();
 

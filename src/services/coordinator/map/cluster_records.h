@@ -1,4 +1,4 @@
-// What a Coordinator has seen of each cluster, kept across restarts in the records `cluster/<name>`.
+// What a Coordinator has seen of each cluster, stored in the records `cluster/<name>`.
 //
 // A cluster has a record once it has responded. The records are read once, and written in the
 // background, so transfers never wait for the store. Of several Coordinators, the last writer wins.

@@ -5,12 +5,11 @@
 // polls for other Coordinators' changes. While the store is failing, the in-memory map stays
 // unchanged and changes are rejected.
 //
-// If the store has gone back, the keeper writes the newest map that it knows into it. Some reader
-// may have a still newer one, so the next epoch then jumps to the wall time in milliseconds. A store on
-// another timeline may also hold a fork, because another Coordinator has written to the other site.
-// The map with the higher epoch then takes over what only the other one lists.
-// Threads: any thread may call Problem and Offer; the owner calls Start and Stop; the other methods run on
-// the loop.
+// If the store has lost changes, the keeper writes back the newest map that it knows. A reader may
+// have a still newer map, so the next epoch jumps to the wall time in milliseconds. On a new
+// timeline the store may also hold a fork, written by a Coordinator at the other site. The map with
+// the higher epoch then gains the entries that only the other map lists.
+// Threads: Problem and Offer on any thread; Start and Stop by the owner; the rest on the loop.
 #pragma once
 
 #include <atomic>
@@ -58,7 +57,7 @@ class MapKeeper {
   void Apply(Change change, Done done);
   // Adopts a node's map before the next change, unless the store has it or a newer one.
   void Offer(const PartitionMap& map);
-  // No cluster has a map that was not offered. If a jump is due, it need not wait for a change.
+  // Call once all clusters' maps have been offered. If the epoch must jump, it then jumps at once.
   void OnAllClustersAsked();
 
   // Why the store cannot be used now; Ok if it can.

@@ -1,5 +1,5 @@
-// Encodes requests and parses responses for etcd's JSON gateway. Bytes are base64, 64-bit numbers are strings, and
-// zero or empty members are omitted.
+// Encodes requests and parses responses for etcd's JSON gateway. Bytes are base64, 64-bit numbers
+// are strings, and zero or empty members are omitted.
 //
 // Threads: pure functions.
 #pragma once
