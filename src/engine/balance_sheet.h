@@ -30,7 +30,6 @@ struct BalanceSheet {
     std::int64_t amount;
     std::uint32_t asset;
   };
-  // The transfers between this cluster and another one.
   struct Peer {
     std::string cluster;
     std::uint64_t last_sent;
@@ -54,8 +53,8 @@ struct BalanceSheet {
 
   std::int64_t log_position = 0;
   std::int64_t time_ns = 0;
-  // Omits empty lines. The amounts of each asset add up to 0. CUSTODY is minus the net deposits, and
-  // includes what the ledger books to CLUSTERS.
+  // Omits empty lines. The amounts of each asset add up to 0. CUSTODY is minus the net deposits,
+  // and includes what the ledger books to CLUSTERS.
   std::vector<Line> lines;
   std::vector<Peer> peers;
   std::vector<Payment> withdrawals;  // open ones; their amounts and fees add up to WITHDRAWALS

@@ -1,4 +1,4 @@
-// The way out of timed work that crashes: §24 of docs/reference/matching.md.
+// Stops timed work that crashes the engine: "The halting entry" in docs/reference/matching.md.
 #pragma once
 
 #include <cstdint>

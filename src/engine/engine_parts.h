@@ -1,5 +1,5 @@
-// The parts of an engine that hold state or that several layers share, in dependency order. Only the
-// classes at the top of the engine see them all; a lower part gets references to what it needs.
+// The parts of an engine that hold state or that several layers share, in dependency order. Only
+// the top-level classes see them all; a lower part gets references to what it needs.
 #pragma once
 
 #include <cstddef>
@@ -29,7 +29,6 @@ struct EngineParts {
         matcher(state, current, events),
         perpetuals(state, current, events, matcher) {}
 
-  // Empties the whole state.
   void Reset() {
     arena.Clear();
     state.Reset();

@@ -1,5 +1,5 @@
-// Reads single values and whole tables of an engine's state, for the event stream and the engine as a
-// library. Changes no replicated state.
+// Reads single values and whole tables of an engine's state, for the event stream and the engine as
+// a library. Changes no replicated state.
 //
 // Units: accounts, assets and symbols are ids. An unknown one reads as empty.
 // Lifetime: until the engine applies an entry or loads a snapshot.
@@ -67,7 +67,7 @@ class EngineView {
                         std::span<DepthLevel> levels) const;
 
   // These write events into the engine's sink: an ExecutionReport STATUS for each open order, and a
-  // HoldingUpdate for each position. The orders of a symbol that is on another cluster are left out.
+  // HoldingUpdate for each position. They skip the orders of a symbol that is on another cluster.
   void WriteAccountAt(std::uint32_t index) const;
   void WriteOrders(std::uint32_t symbol) const;
   void WriteOrders(std::uint32_t symbol, std::uint64_t account) const;

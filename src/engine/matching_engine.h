@@ -1,8 +1,8 @@
 // The matching engine: order books, balances and positions, as a pure function of the log.
 // docs/reference/matching.md describes its rules.
 //
-// Shape: memory is one mapping, sized from EngineLimits at construction. Later the engine allocates
-// only when the log sets larger pools, lists the first perpetual contract or commits records.
+// Shape: memory is one mapping, sized from EngineLimits at construction. README.md lists the few
+// cases in which the engine allocates later.
 // Determinism: no clock, randomness, I/O, floating point, pointer order or unordered iteration. The
 // same entries give the same events, the same snapshot bytes and the same digest on every machine.
 // Threads: one at a time. WriteSnapshot may also run in a forked child, and PrefaultMemory on one
@@ -41,12 +41,12 @@ class MatchingEngine final : public StateMachine {
   MatchingEngine& operator=(const MatchingEngine&) = delete;
 
   // Also writes an image of the loaded assets, symbols and resting orders: AssetDefinition,
-  // SymbolDefinition and BookUpdate(ADD) events with flags bit 1 ("image") set. A reader that builds
-  // its state from events can therefore start from a snapshot.
+  // SymbolDefinition and BookUpdate(ADD) events with flags bit 1 ("image") set. A reader that
+  // builds its state from events can therefore start from a snapshot.
   [[nodiscard]] Status LoadSnapshot(SnapshotReader& reader) override;
   void Apply(std::int64_t log_position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override;
-  // Writes the same kind of image of the current state.
+  // Writes the image of the current state, as LoadSnapshot does.
   void WriteImage() override;
   void OnLeadership(std::int64_t term, std::int32_t leader) override;
   [[nodiscard]] bool WriteSnapshot(SnapshotWriter& writer) const override;

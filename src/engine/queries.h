@@ -1,5 +1,4 @@
-// Responds to queries, and writes the image of the state: §9 of docs/reference/matching.md. Changes
-// no replicated state.
+// Responds to queries and writes the state's image (docs/reference/matching.md, §9). Read-only.
 #pragma once
 
 #include <cstddef>

@@ -56,7 +56,6 @@ struct Node256 {
   NodeRef children[256];
 };
 
-// The pools of nodes, shared by all books of an engine.
 class NodePools {
  public:
   static std::size_t ArenaBytes(std::size_t max_levels);
@@ -104,8 +103,7 @@ class PriceIndex {
   [[nodiscard]] Place PlaceBeside(NodeRef node, std::uint8_t byte) const;
   [[nodiscard]] std::uint32_t Highest(NodeRef node) const;
   [[nodiscard]] std::uint32_t Lowest(NodeRef node) const;
-  // Both return false, and change nothing, if the node is full or has so few children that it must
-  // shrink.
+  // Both return false, and change nothing, if the node would have to grow or shrink.
   bool AddInPlace(NodeRef node, std::uint32_t level);
   bool RemoveInPlace(NodeRef node, std::uint32_t level);
   [[gnu::noinline]] void InsertFromRoot(PriceIndexRoot& tree, std::uint32_t level);

@@ -1,8 +1,7 @@
 // Validates orders with attributes: stops (§13 of docs/reference/matching.md), icebergs (§15) and
 // pegged orders (§18).
 //
-// `is_pending` means that the order enters the market later, so the checks that depend on the last
-// price are skipped.
+// `is_pending`: the order enters the market later, so checks against the last price are skipped.
 #pragma once
 
 #include <cstdint>

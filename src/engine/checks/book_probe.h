@@ -28,7 +28,7 @@ enum class ProbeDepth : std::uint8_t {
   kAffordable,
 };
 
-// Follows the matching rules, including self-trade prevention and icebergs. Uses the scratch.
+// Follows the matching rules, with self-trade prevention and icebergs. Uses OrderTable::scratch.
 [[nodiscard]] Executable ProbeBook(const EngineState& state, AccountSlot account,
                                    const Symbol& symbol, const OrderRequest& request,
                                    ProbeDepth depth = ProbeDepth::kAffordable);

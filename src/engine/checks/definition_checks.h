@@ -11,7 +11,6 @@ namespace lockstep {
 
 // Whether a name is printable, not empty, and padded with zeros.
 [[nodiscard]] bool IsValidPaddedName(const char (&name)[16]);
-// Whether these rules know the TradingStatus.
 [[nodiscard]] bool IsKnownTradingStatus(std::uint32_t rules, std::uint8_t status);
 [[nodiscard]] bool AreValidSymbolRules(const Filters& filters, const FeeRates& fees);
 // Requires that the record's assets exist.

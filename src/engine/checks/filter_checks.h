@@ -12,8 +12,7 @@ namespace lockstep {
 [[nodiscard]] RejectReason CheckPriceFilters(const Symbol& symbol, std::int64_t price);
 [[nodiscard]] RejectReason CheckQuantityFilters(const Symbol& symbol, std::int64_t quantity);
 [[nodiscard]] RejectReason CheckNotionalFilters(const Symbol& symbol, Int128 notional);
-// The notional filters for a priced order. Also checks that its amounts and its lock fit
-// kMaxAmount.
+// The notional filters for a priced order. Also checks that its amounts and lock fit kMaxAmount.
 [[nodiscard]] RejectReason CheckNotional(const Symbol& symbol, std::uint8_t side,
                                          std::int64_t price, std::int64_t quantity);
 // The price band around the last price. Passes before the first trade, and on a contract.

@@ -16,7 +16,6 @@
 
 namespace lockstep {
 
-// Whether these rules know the self-trade prevention mode.
 [[nodiscard]] constexpr bool IsKnownStpMode(std::uint32_t rules, std::uint8_t mode) {
   return mode <= kDecrement || (mode == kTransfer && rules >= kRulesOfAccountProfiles);
 }

@@ -58,8 +58,7 @@ template <class Table>
 [[nodiscard, gnu::noinline]] bool HasShareOfStops(const EngineState& state,
                                                   const OrderParties& parties,
                                                   std::uint64_t wanted);
-// Whether the account may take one of the network's unused deposit addresses. `owner`: of a
-// sub-account.
+// Whether the account may take an unused deposit address. `owner`: a sub-account's main account.
 [[nodiscard]] bool HasShareOfAddresses(const EngineState& state, AccountSlot account,
                                        std::uint32_t owner, const NetworkName& network,
                                        const AddressPool& pool);
@@ -68,10 +67,10 @@ template <class Table>
 // cluster's slot, or 0.
 [[nodiscard]] bool HasShareOfTransferQueue(const EngineState& state, AccountSlot account,
                                            std::uint32_t pair, TransferStarter starter);
-// Requires the custody tables. Also keeps the last receipts for deposits.
+// Requires the custody tables. Also fails when the remaining receipts are reserved for deposits.
 [[nodiscard]] bool HasShareOfWithdrawals(const EngineState& state, AccountSlot account);
 
-// Whether a customer's command may give an account its row, with money or without.
+// Whether a customer's command may add an account's row. `is_funded`: the account gets money.
 [[nodiscard, gnu::noinline]] bool MayAddAccount(const EngineState& state, bool is_funded);
 
 }  // namespace lockstep

@@ -1,7 +1,7 @@
 // Finishes the CancelAlls that were too large for their entries, and responds to them: "Bounded
 // work" in docs/reference/matching.md. Each entry serves one account, in turn.
 //
-// However many requests an account sends, they share its sweep, and each ends within two passes.
+// An account's requests share one sweep over its marked orders. Each ends within two passes.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +33,8 @@ class CancelSweeps {
 
   // Runs before the commands of an entry. Requires pending work.
   [[gnu::noinline]] void Continue();
-  // If the current command repeats a waiting request, its sender gets the response instead.
+  // If the current command repeats a waiting request, sends the later response to the new sender,
+  // and returns true.
   [[nodiscard, gnu::noinline]] bool RedirectResponse();
 
  private:

@@ -1,8 +1,7 @@
 // Cancel on disconnect: "Order guards" in docs/reference/matching.md.
 //
 // Every command of a binary connection with cancel on disconnect has a guard flag. So the engine
-// learns of the connection with its first order in each ingress epoch, and no order can overtake
-// its protection.
+// learns of the connection with its first order in each ingress epoch, and no order is unprotected.
 #pragma once
 
 #include <cstddef>
@@ -53,8 +52,8 @@ class ConnectionGuards {
   // Ends the binary connections of all other writers.
   [[gnu::noinline]] void EndDeadConnections(std::uint64_t writer);
 
-  // These two surround a command with a guard flag. If BeginCommand returns false, it has responded,
-  // and the command must not run.
+  // Call these before and after a command with a guard flag. If BeginCommand returns false, it has
+  // responded, and the command must not run.
   [[nodiscard, gnu::noinline]] bool BeginCommand(std::span<const std::byte> command,
                                                  std::uint64_t writer);
   void EndCommand() { binder_.Bind(state_); }

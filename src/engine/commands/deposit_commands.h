@@ -53,13 +53,13 @@ class DepositCommands : public PaymentHandler {
   void Book(const Payment& deposit);
   // Takes the deposit out of the table, in its new state.
   Payment EndHold(const TableKey& key, std::uint8_t state);
-  // Books a deposit that was held. A lost timeline may have credited it already, and paid it out, so
-  // it pays off what a repair could not debit.
+  // Books a held deposit. A lost timeline may have credited it and paid it out already, so the
+  // deposit first pays off any shortfall that a repair has left.
   void Release(const Payment& deposit);
-  // As Collect, after cancelling orders and emptying the futures wallet as needed.
+  // Like Collect, but first cancels orders and empties the futures wallet as needed.
   void Seize(const Payment& deposit, std::int64_t more);
-  // Restricts the customer's accounts, or before rules 10 freezes them, so that no trade can pass their
-  // other funds to an accomplice.
+  // Restricts the customer's accounts (before rules 10: freezes them), so that no trade can pass
+  // their other funds to an accomplice.
   void FreezeCustomer(AccountSlot debtor);
 
   MassCancels& cancels_;

@@ -21,7 +21,7 @@ namespace lockstep {
   return id;
 }
 
-// Records the owner before the sub-account's first report. That takes a row.
+// Records the owner before the sub-account's first report, and adds the account's row if needed.
 inline void LinkSubAccount(EngineState& state, std::uint64_t id, std::uint32_t owner) {
   AccountSlot account = state.accounts.Find(id);
   if (account == kNoAccount && id != 0 && MayAddAccount(state, false)) {

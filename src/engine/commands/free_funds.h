@@ -23,7 +23,7 @@ class FreeFunds {
         matcher_(matcher),
         perpetuals_(perpetuals) {}
 
-  // Cancels orders and empties the futures wallet until `wanted` is free. Returns how much of it is.
+  // Cancels orders and empties the futures wallet until `wanted` is free. Returns the free part.
   [[gnu::cold]] std::int64_t Raise(AccountSlot account, std::uint32_t asset, std::int64_t wanted);
 
  private:

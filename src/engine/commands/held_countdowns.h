@@ -1,9 +1,8 @@
-// Keeps orders under their countdown through a migration: "Order guards" in
-// docs/reference/matching.md.
+// Keeps CancelAllAfter countdowns in force through a migration: docs/reference/matching.md, §21.
 //
 // No cluster may cancel the orders of a frozen symbol. So their deadlines are held, travel with the
-// symbol, and take effect on whichever cluster opens it. A renewal can overtake a deadline on its
-// way, so both clusters note the renewals during a migration, and the target takes the later one.
+// symbol, and take effect on whichever cluster opens it. A client may renew its countdown while the
+// old deadline is in transit, so both clusters record renewals, and the target uses the newer one.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +22,7 @@ class HeldCountdowns {
 
   // ---- an account's events. Cost: the symbols that have ever migrated ----
 
-  // The countdown for all symbols replaces those that came with symbols. 0: it has been stopped.
+  // A new countdown for all symbols replaces those of migrated symbols. `ends_ns` 0: it is stopped.
   void OnRenewal(std::uint64_t account_id, std::int64_t ends_ns);
   void OnExpiry(AccountSlot account);
   // A connection that protected all of the account's orders has ended.
@@ -36,7 +35,7 @@ class HeldCountdowns {
   void Import(SymbolSlot symbol, const MigratedCountdown& part);
   // The symbol has opened. Cancels the orders that are overdue, and starts the other countdowns.
   void Resume(SymbolSlot symbol, MassCancels& cancels);
-  // The migration has ended without opening the symbol here. Returns how many of its parts are dropped.
+  // The migration has ended without opening the symbol here. Returns the number of dropped parts.
   std::uint32_t Drop(SymbolSlot symbol);
 
  private:

@@ -113,7 +113,7 @@ class PaymentHandler {
     }
     return taken;
   }
-  // Takes what the free balance has of the account's shortfall, plus `more`.
+  // Debits the account's shortfall plus `more` from its free balance. The rest stays owed.
   void Collect(const Payment& payment, std::int64_t more) {
     const std::int64_t owed = state_.custody->ShortfallOf(payment.account, payment.asset) + more;
     const std::int64_t taken =

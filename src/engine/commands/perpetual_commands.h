@@ -1,5 +1,5 @@
-// The commands of perpetual contracts, other than orders: SetContract, DelistContract, PostPrice and
-// ChangeHolding. docs/reference/futures-rules.md has their rules.
+// The commands of perpetual contracts, other than orders: SetContract, DelistContract, PostPrice
+// and ChangeHolding. docs/reference/futures-rules.md has their rules.
 #pragma once
 
 #include <cstddef>

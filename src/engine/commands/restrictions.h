@@ -1,9 +1,9 @@
 // Restricts the accounts of a customer who owes money: "Restricted accounts" in
 // docs/reference/matching.md.
 //
-// A restricted account is DISABLED, so no request can pass its funds to an accomplice. Unlike a frozen
-// account, it keeps its stops on contracts, and can close positions near the mark. An operator's
-// freeze outranks a restriction, and outlasts it.
+// A restricted account is DISABLED, so no request can pass its funds to an accomplice. Unlike a
+// frozen account, it keeps its stops on contracts, and can close positions near the mark. An
+// operator's freeze overrides a restriction, and stays when the restriction ends.
 #pragma once
 
 #include <cstdint>
@@ -24,8 +24,8 @@ void Restrict(EngineState& state, MassCancels& cancels, std::uint64_t& budget, A
 // Enables the customer's restricted accounts, unless the customer still has a shortfall.
 void EndRestrictionsIfPaid(EngineState& state, const Reporter& reporter, AccountSlot debtor);
 
-// Visits the accounts of this account's customer by ascending id, because a snapshot changes the order
-// of the customer's list.
+// Visits the accounts of this account's customer by ascending id. The order of the customer's own
+// list differs between replicas.
 void ForEachAccountById(const EngineState& state, AccountSlot account, const auto& visit) {
   for (std::uint64_t last_id = 0;;) {
     AccountSlot next = kNoAccount;

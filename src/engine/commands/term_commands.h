@@ -46,7 +46,8 @@ class TermCommands {
   [[nodiscard]] Term TierTerm(std::uint32_t tier) const;
   [[nodiscard]] Term AccountTerm(AccountSlot account, sbe::TermKind::Value kind) const;
   [[nodiscard]] std::int64_t LastTierChangeNs() const;
-  // The time for an operator's change, which must win even if another cluster's clock is ahead.
+  // The timestamp for an operator's change: later than `changed_ns`, even if that came from a
+  // cluster whose clock is ahead.
   [[nodiscard]] std::int64_t TimeAfter(std::int64_t changed_ns) const;
   void StoreTier(const Term& term);
   void Store(AccountSlot account, const Term& term);

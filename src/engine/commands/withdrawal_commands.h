@@ -24,7 +24,8 @@ class WithdrawalCommands : public PaymentHandler {
  private:
   // What must hold at the request, and again at the claim.
   [[nodiscard]] RejectReason CheckPayable(const Payment& withdrawal) const;
-  // Cost: linear in the number of terms, which only the operator adds.
+  // Applies the strictest limits of all the asset's networks. Cost: linear in the number of terms,
+  // which only the operator adds.
   [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
   // Checks a new withdrawal against the terms and the allowlist. `usage` excludes it.
   [[nodiscard]] RejectReason CheckTerms(const Payment& withdrawal, const NetworkTerms& terms,

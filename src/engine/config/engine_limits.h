@@ -26,34 +26,34 @@ struct EngineLimits {
   std::uint64_t hash_seed = 0;
   // Commits all memory (MemoryWhenFull) at construction, so that no command takes a page fault.
   bool prefault = false;
-  // The next three are for the engine as a library. Huge pages cost 55 MiB before the first order.
+  // The next three settings are for the engine as a library. Huge pages cost 55 MiB up front.
   bool uses_huge_pages = true;
   bool shares_balances = false;  // see Ledger
   PoolSizes largest_pools = kLargestPools;
   // The highest rules number that this engine knows. Only tests set it.
   std::uint32_t newest_rules = kNewestRules;
-  // How many triggered orders one log entry may activate. Only tests set it, because all replicas
-  // must agree.
+  // The budgets and limits from here to `crossings_kept` must be equal on all replicas, so only
+  // tests set them. This one is how many triggered orders one log entry may activate.
   std::uint32_t starts_in_entry = 64;
-  // The same kind of budget for liquidation steps, and for the positions or orders that funding and
-  // delisting visit. The engine serves other commands between the entries.
+  // The liquidation steps in one entry, and the positions or orders that funding and delisting
+  // visit in one entry. The engine serves other commands between the entries.
   std::uint32_t steps_in_entry = 64;
   std::uint32_t positions_in_entry = 1'000;
-  // The same for one order's fills, and for the cancels or auction trades of work that continues.
+  // The fills of one order, and the cancels or auction trades of one entry.
   std::uint32_t fills_per_order = limits::kMaxFillsPerOrder;
   std::uint32_t cancels_in_entry = limits::kMaxCancelsPerEntry;
-  // The same for the orders that one event can reach: see the FairLimit of each.
+  // These four bound the orders that one event can reach: see the FairLimit of each.
   std::uint32_t stops_of_customer = 10'000;
   std::uint32_t contract_orders_of_account = 10'000;
   std::uint32_t reducing_orders_of_pair = 1'000;
   std::uint32_t liquidation_reports_in_entry = 10'000;
-  // The same for the crossings that a cluster remembers.
+  // How many crossings a cluster remembers: see state/crossing_journal.h.
   std::uint32_t crossings_kept = 1U << 20;
   // A bit for each FairLimit that this engine leaves out. Only tests set it.
   std::uint32_t omitted_fair_limits = 0;
   // The safeguards that this engine leaves out. Only tests set it.
   Safeguards omitted_safeguards{};
-  // Whether Posting events are written. They affect no state and no other event. Only tests clear it.
+  // Whether to write Posting events. They affect no state or other event. Only tests clear it.
   bool writes_postings = true;
 
   // Small pools, so that one test can run a thousand engines. Accepts every rules number.

@@ -55,9 +55,9 @@ inline constexpr std::uint64_t kMinShare = 64;
 [[nodiscard]] constexpr std::uint64_t FundedPart(std::uint64_t size) { return AllBut(32, size); }
 [[nodiscard]] constexpr std::uint64_t UnfundedPart(std::uint64_t size) { return AllBut(8, size); }
 
-// Whether a customer may hold `held` of the `used` slots of a part, both with the new slots. The
-// first customer gets half. The share falls with the square of what is free, so n greedy customers
-// leave about 1/(2n) of the part; a share of "as much as is free" would leave 1/2^n.
+// Whether a customer may hold `held` slots while `used` slots of a part are taken. Both counts
+// include the new slots. A lone customer gets half. The share falls with the square of the free
+// slots, so n greedy customers leave about 1/(2n) of the part; a linear share would leave 1/2^n.
 [[nodiscard]] constexpr bool IsWithinShare(std::uint64_t held, std::uint64_t used,
                                            std::uint64_t part) {
   return used <= part && (held <= kMinShare || held * part <= 2 * (part - used) * (part - used));

@@ -19,7 +19,6 @@ enum class Pool : std::uint8_t {
 };
 inline constexpr std::size_t kPools = 7;
 
-// The capacity of each pool.
 using PoolSizes = std::array<std::uint32_t, kPools>;
 
 // The names in messages and metrics. A pool's setting is "engine.max_" followed by its name.
@@ -31,7 +30,7 @@ inline constexpr std::array<const char*, kPools> kPoolNames = {
 inline constexpr PoolSizes kLargestPools = {1U << 24U, 4'096,     4'096,    1U << 26U,
                                             1U << 26U, 1U << 28U, 1U << 20U};
 
-// The engine as a library has no gateways, which limit a server's assets and symbols.
+// Only the gateways need the lower limit on assets and symbols, so the library allows more.
 inline constexpr PoolSizes kLargestLibraryPools = {1U << 24U, 16'384,    16'384,   1U << 26U,
                                                    1U << 26U, 1U << 28U, 1U << 20U};
 

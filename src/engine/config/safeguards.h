@@ -1,6 +1,5 @@
-// The safeguards of rules 8 to 10: no account withdraws funds that were never deposited, and no
-// honest trader pays for that. docs/internals/solvency.md explains each of them under the same
-// name.
+// The safeguards of rules 8 to 10, which docs/internals/solvency.md explains under the same names.
+// They ensure that nobody withdraws funds that were never deposited, at no cost to honest traders.
 //
 // A log has all safeguards of its rules. The code tests each one by name, so that the adversary in
 // testing/solvency can disable a single safeguard and show that it is needed.
@@ -72,7 +71,6 @@ class Safeguards {
   constexpr Safeguards() = default;
   constexpr explicit Safeguards(Safeguard one) : bits_(BitOf(one)) {}
 
-  // The safeguards that are active under this rules number.
   static constexpr Safeguards OfRules(std::uint32_t rules) {
     Safeguards all;
     all.bits_ = rules >= kRulesOfHeldGains     ? (std::uint64_t{1} << kSafeguardNames.size()) - 1

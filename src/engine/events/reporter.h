@@ -1,5 +1,4 @@
-// Reports what happened: advances the state's counters (symbol sequence, private sequence and
-// execution id), gathers an event's fields, and hands them to the EventWriter.
+// Reports an event: advances its symbol sequence, private sequence or execution id, and writes it.
 //
 // A Reporter only refers to its three arguments, so each part keeps its own copy.
 #pragma once

@@ -17,7 +17,7 @@ class SessionReporter {
 
   // Writes `event` as a numbered message. Fills in all fields that describe the session.
   void Send(const TableKey& session, SessionEvent event) const;
-  // The same for an event without a number.
+  // Like Send, but the event gets no outgoing number.
   void Report(const TableKey& session, SessionEvent event) const;
   RejectReason Refuse(const SessionStep& step, RejectReason reason) const;
 

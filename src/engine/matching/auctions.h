@@ -29,7 +29,7 @@ class Auctions {
   // Since rules 9, an auction with too many trades for one entry makes them in the following
   // entries, while its symbol is CANCEL_ONLY. Requires pending work.
   void ContinueUncrossing();
-  // Leaves the remaining trades to the next end of the auction, as a halt of the call phase does.
+  // Drops the postponed trades when the symbol's status changes. The next auction end makes them.
   void AbandonUncrossing(const Symbol& symbol);
   // Runs at the first entry of each second. `previous_second` is that of the previous entry.
   void OnSecond(std::uint32_t previous_second);

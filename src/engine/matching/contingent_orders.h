@@ -70,8 +70,7 @@ class ContingentOrders {
   // Locks what a working order has received, for the legs that will spend it.
   void ReserveForLegs(OrderSlot slot, std::int64_t received);
   void ReleaseLegs(std::uint32_t list);
-  // Sizes the legs to what the working order has bought. Returns false if that is too little to
-  // sell.
+  // Sizes the legs to what the working order has bought. Returns false if too little to sell.
   bool SizeLegs(const Symbol& symbol, const OrderList& list);
 
   Matcher& matcher_;

@@ -73,8 +73,8 @@ class MassCancels {
         .symbol = symbol,
         .group = static_cast<std::uint8_t>(keeps_stops ? OrderGroup::kInBook : OrderGroup::kAll)};
   }
-  // Since rules 9, cancels the orders of disabled accounts in a market that reopens, because a
-  // freeze skips migrating markets. Cost: a pass over all accounts for each 1,024 such accounts.
+  // Since rules 9, cancels disabled accounts' orders in a market that reopens, because an account's
+  // freeze skips migrating markets. Cost: a pass over all accounts for each 1,024 disabled ones.
   void CancelFrozenOrders(SymbolSlot symbol);
 
  private:

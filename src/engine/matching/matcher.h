@@ -1,8 +1,7 @@
 // Takes validated orders through their life: placement, matching, resting, change and end. §§5 and
 // 6 of docs/reference/matching.md describe the rules. No method here can fail.
 //
-// The Matcher owns four helpers, which call back into it: StopOrders, ContingentOrders, Auctions
-// and MassCancels.
+// Its helpers StopOrders, ContingentOrders, Auctions and MassCancels call back into the Matcher.
 #pragma once
 
 #include <cstdint>
@@ -60,8 +59,7 @@ class Matcher {
   // Takes a resting order out of the book and matches it with its new values. The caller passes the
   // result to StopOrders.
   Taker Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& replacement);
-  // Reduces an order, and its OCO partner, and keeps its priority. An empty `client_id` keeps the
-  // id.
+  // Reduces an order and its OCO partner, keeping priority. An empty `client_id` keeps the id.
   void Amend(OrderSlot slot, std::int64_t reduction, std::string_view client_id);
   // Cancels an open order and the rest of its list, and sets the current command's outcome.
   void Cancel(OrderSlot slot, EndReason reason, std::string_view request_client_id = {});
@@ -84,7 +82,6 @@ class Matcher {
     Settlement transfer{};          // 0 lots: no assets change hands
   };
 
-  // The matching loop.
   [[gnu::noinline, gnu::flatten]] void Match(Taker& taker);
   // After the loop: ends the taker, rests it, or expires its remainder.
   void FinishTaker(const Taker& taker);

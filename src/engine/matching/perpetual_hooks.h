@@ -1,6 +1,5 @@
-// All that the Matcher needs from perpetual contracts. The Matcher calls these only for a symbol
-// with `is_contract`, and every order on such a symbol is extended, so plain spot orders never pay
-// for them.
+// All that the Matcher needs from perpetual contracts. It calls these hooks only for a symbol with
+// `is_contract`. Every order on such a symbol is extended, so plain spot orders pay nothing.
 #pragma once
 
 #include <cstdint>

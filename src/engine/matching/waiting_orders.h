@@ -1,7 +1,7 @@
 // Lets a mass cancel end the orders that wait for funds: §11 of docs/reference/matching.md.
 //
-// The engine does not hold such an order; a gateway or an edge sends it again. So the engine
-// remembers the recent mass cancels, and rejects the order if one has followed its shortfall.
+// The engine does not store such an order; a gateway or an edge sends it again. So the engine
+// remembers recent mass cancels, and rejects the order if one came after it first lacked funds.
 // Cost: O(1), and nothing unless an order has lately lacked funds.
 #pragma once
 

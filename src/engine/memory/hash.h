@@ -65,9 +65,9 @@ constexpr std::uint64_t RequestPrefix(std::uint64_t seed, std::uint64_t account,
   return Mix(seed ^ account, request_id_high);
 }
 
-// Not for the digest. Takes 16 characters at a time; the last ones overlap those before them, which
-// saves a copy of variable length. `seed` must look random, like a result of Mix. It is part of both
-// factors, so a client cannot choose a text that makes one of them 0.
+// Not for the digest. Reads 16 characters at a time; the last 16 overlap the previous ones, which
+// saves a copy of variable length. `seed` must look random, like a result of Mix. It is part of
+// both factors, so a client cannot choose a text that makes a factor 0.
 inline std::uint32_t HashOfText(std::uint64_t seed, std::string_view text) {
   const auto word_at = [&](std::size_t at) {
     std::uint64_t word = 0;

@@ -1,13 +1,11 @@
-// A reference into the pools of a price index: a child of a node, or the node that contains a
-// level.
+// A reference into the pools of a price index: a node's child, or a level's parent node.
 #pragma once
 
 #include <cstdint>
 
 namespace lockstep {
 
-// Refers to nothing, to a level, or to an inner node of one of four sizes. The kind is in the top
-// three bits.
+// Refers to nothing, a level, or an inner node of one of four sizes. The top 3 bits are the kind.
 class NodeRef {
  public:
   enum Kind : std::uint32_t {

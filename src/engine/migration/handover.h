@@ -26,7 +26,7 @@ void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol);
 void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol, OrderSlot slot,
                   int sign, const SymbolMigration& migration);
 
-// Fills PairTable::Exported for a symbol that has migrated away. DropExportedParts keeps it current.
+// Fills PairTable::Exported for a symbol that has migrated away. DropExportedParts updates it.
 void SumExportedLocks(OrderTable& orders, const Symbol& symbol);
 
 // Removes an order, and its list if no other order of the list is left. Changes no balance. Returns

@@ -1,4 +1,4 @@
-// The results of requests migrate with a symbol, so that a retry on the target gets its first result.
+// Request results migrate with a symbol, so that a retry on the target gets its first result.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// The commands and queries that migrate a symbol between clusters: docs/reference/matching.md,
-// "Symbol migration".
+// The commands and queries that migrate a symbol between clusters: docs/reference/matching.md, §12.
 //
 // A symbol that is not open on this cluster has the status CLOSED, so every order command rejects
 // it. The Reporter then gives the reason SYMBOL_MOVES. The SymbolMigration keeps the real status.
@@ -31,12 +30,12 @@ class MigrationCommands {
   MigrationCommands(EngineState& state, CurrentCommand& current, EventWriter& events,
                     Deduplicator& deduplicator, Matcher& matcher);
 
-  // Applies a MoveSymbol, ImportChunk or ImportAhead, and writes a MoveReport. A command that is
-  // invalid, or for whose migration there is no room, gets a Reject instead, and returns its reason.
+  // Applies a MoveSymbol, ImportChunk or ImportAhead, and writes a MoveReport. If the command is
+  // invalid, or its migration has no room, writes a Reject instead and returns the reason.
   RejectReason Apply(std::span<const std::byte> command);
 
-  // Repairs after a loss; the caller writes the Reject. Own opens the symbol with the orders that are
-  // here. Disown takes one step of handing their funds to `owner`: repeat it until `remaining` is 0.
+  // Repairs after a loss; the caller writes the Reject. Own opens the symbol with the orders that
+  // are here. Disown hands part of their funds to `owner`: repeat it until `remaining` is 0.
   RejectReason Own(std::uint32_t symbol_id, std::uint64_t number);
   RejectReason Disown(std::uint32_t symbol_id, std::uint64_t number, std::string_view owner,
                       std::int64_t& remaining);

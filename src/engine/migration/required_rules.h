@@ -8,8 +8,8 @@
 namespace lockstep {
 
 // The lowest rules number that knows every feature that the part uses. Does not validate the part.
-// Returns 0 for an order without leaves, which only removes an order, and for a symbol's definition,
-// which IsValidSymbol checks. Requires kSymbolPartBytes bytes.
+// Returns 0 for an order without leaves, which only removes an order, and for a symbol's
+// definition, which IsValidSymbol checks. Requires kSymbolPartBytes bytes.
 [[nodiscard]] std::uint32_t RequiredRules(std::span<const std::byte> part);
 
 }  // namespace lockstep

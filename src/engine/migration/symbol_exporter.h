@@ -27,8 +27,8 @@ struct PartTotals {
   Int128 locked[2] = {0, 0};  // by the sell orders, by the buy orders
 };
 
-// Names one part of a symbol. A list has the id of its first open order, and a countdown that of
-// any order of its account.
+// Names one part of a symbol. `order_id` is a list's first open order or, for a countdown, any
+// order of its account.
 struct PartName {
   SymbolPartKind kind;
   std::uint64_t order_id = 0;
@@ -42,8 +42,8 @@ class SymbolExporter {
   // `status`: the symbol's TradingStatus before the migration. Cost: linear in its open orders.
   [[nodiscard]] PartTotals SumParts(const Symbol& symbol, std::uint8_t status) const;
 
-  // Writes up to `max_rows` of the parts that follow the first `after`. kSymbolParts gives all parts
-  // of a frozen symbol; kSymbolRest gives those that the target cannot derive from the history.
+  // Writes up to `max_rows` of the parts after the first `after`. kSymbolParts gives all parts of a
+  // frozen symbol; kSymbolRest gives those that the target cannot derive from the history.
   // Cost: the first page lists the parts, and a later page costs only its rows.
   [[nodiscard]] QuerySummary WriteParts(QueryKind kind, const Symbol& symbol,
                                         const SymbolMigration& migration, std::uint64_t after,

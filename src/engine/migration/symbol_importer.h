@@ -1,5 +1,4 @@
-// Builds a symbol from the parts that another cluster sends: docs/reference/matching.md, "Symbol
-// migration".
+// Builds a symbol from the parts that another cluster sends: §12 of docs/reference/matching.md.
 //
 // The source may still trade the symbol, so a part arrives again when it has changed. Each part is
 // validated on its own; MigrationCommands checks the whole before it opens the symbol. Until then

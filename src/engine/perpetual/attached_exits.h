@@ -1,9 +1,9 @@
 // Ties a take profit and a stop loss, the *exits*, to an opening order:
 // docs/reference/futures-rules.md.
 //
-// The exits come first and name the opening order by its client order id, so its first fill is
-// already protected. An exit without lots to close is in Stage::kPending, where nothing triggers it.
-// Orders end while their lists are being traversed, so a useless exit only gets an expiry date.
+// The exits arrive first and name the opening order by its client order id, so even its first fill
+// is protected. An exit without lots to close is in Stage::kPending, where nothing triggers it. An
+// unneeded exit gets an expiry date and ends later, because the caller may be traversing orders.
 // Cost: each call changes at most two exits.
 #pragma once
 
@@ -29,8 +29,8 @@ class AttachedExits {
   // The arguments must outlive this object.
   AttachedExits(EngineState& engine, PerpetualState& state) : engine_(engine), state_(state) {}
 
-  // Makes a new stop an exit that waits for its opening order, and meanwhile protects the position
-  // that it finds. Returns the stage in which it starts.
+  // Makes a new stop an exit that waits for its opening order, and meanwhile protects the existing
+  // position. Returns the stage in which the exit starts.
   [[nodiscard]] Stage Add(OrderSlot exit) const;
   // Ties a new opening order to the exits that wait for it, if any. Requires FitsWaitingExits.
   [[gnu::noinline]] void Claim(OrderSlot opening) const;

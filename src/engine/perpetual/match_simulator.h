@@ -1,5 +1,5 @@
 // Predicts which matches on a perpetual contract the accounts can bear, without changing the state:
-// "A match" in docs/reference/futures-rules.md.
+// "Matches" in docs/reference/futures-rules.md.
 #pragma once
 
 #include <cstddef>
@@ -35,8 +35,8 @@ class MatchSimulator {
   // Finds the side that cannot bear the next match.
   [[nodiscard, gnu::noinline, gnu::flatten]] PerpetualHooks::Bankrupt CheckMatch(
       const Taker& taker, OrderSlot maker_slot, std::int64_t lots) const;
-  // What the order would trade now, without the makers that it would expire instead. The request's
-  // price is its limit. With `tries_taker`, the order stops at a match that it cannot bear.
+  // What the order would trade now, excluding makers that would expire for lack of equity. The
+  // request's price is its limit. With `tries_taker`, it stops at a match that it cannot afford.
   [[nodiscard, gnu::noinline]] Executable DryRun(AccountSlot account, SymbolSlot symbol,
                                                  const OrderRequest& request, bool tries_taker,
                                                  std::uint64_t max_fills);

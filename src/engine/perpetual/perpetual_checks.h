@@ -24,7 +24,7 @@ class PerpetualChecks {
   PerpetualChecks(const EngineState& engine, const PerpetualState& state, MatchSimulator& simulator)
       : engine_(engine), state_(state), simulator_(simulator) {}
 
-  // All checks of a new order. Cuts a reducing order without a trigger to the position.
+  // All checks of a new order. Caps a reducing order without a trigger at the position's size.
   [[nodiscard]] RejectReason CheckNewOrder(const OrderParties& parties,
                                            OrderRequest& request) const;
   // The fields, the filters and the price band of an order without a trigger.
@@ -48,7 +48,7 @@ class PerpetualChecks {
   [[nodiscard]] std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const;
   // The mark price in ticks, rounded so that a stop triggers exactly when the mark has reached it.
   [[nodiscard]] std::int64_t MarkTicks(SymbolSlot slot, bool is_rising) const;
-  // Whether price protection stops a conditional order now.
+  // Whether the last price is so far from the mark that price protection blocks a stop order.
   [[nodiscard]] bool IsLastFarFromMark(SymbolSlot slot) const;
 
  private:
@@ -62,7 +62,7 @@ class PerpetualChecks {
   [[nodiscard]] RejectReason CheckAmounts(AccountSlot account, SymbolSlot symbol,
                                           const OrderRequest& request, const Executable& all,
                                           CachedMargin* cached, std::int64_t slippage = 0) const;
-  // Whether an order that trades immediately passes them at any price within its limit.
+  // Whether an order that trades at once passes CheckAmounts at every price within its limit.
   [[nodiscard]] bool PassesAtWorst(AccountSlot account, SymbolSlot symbol,
                                    const OrderRequest& request, std::int64_t limit_ticks,
                                    CachedMargin* cached) const;

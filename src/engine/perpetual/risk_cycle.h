@@ -1,9 +1,9 @@
 // The work that time brings to perpetual contracts: mark prices, funding, margin checks and
 // liquidations, the insurance funds, and the closing of delisted contracts.
 //
-// A cycle starts with the first entry of each second. One entry does a limited amount of the work,
-// and the following entries continue until PerpetualState::has_work is false. Commands run between
-// those entries. Since rules 10, the marks wait for a later second if their last move is still unsettled.
+// A cycle starts with the first entry of each second. Each entry does a limited amount of the work,
+// until PerpetualState::has_work is false; commands run in between. Since rules 10, the marks do
+// not move again until the takeovers and deficits of their last move are done.
 #pragma once
 
 #include <cstdint>
@@ -47,8 +47,8 @@ class RiskCycle final : public FuturesHost {
   void Report(const PositionReport& report) override;
 
  private:
-  // Updates the contract's prices, and begins a funding if one is due. If the marks wait, it only
-  // repeats the last ones.
+  // Updates the contract's prices, and begins a funding if one is due. With `marks_wait`, it only
+  // publishes the previous prices again.
   void OnSecond(SymbolSlot slot, bool marks_wait);
   [[nodiscard]] ContractBook ReadBook(SymbolSlot slot);
   // Returns false if the next entry must continue.

@@ -1,6 +1,5 @@
 // Cancels the orders on perpetual contracts that nothing covers any more: reducing orders beyond
-// their position, and orders beyond the account's allowance. docs/reference/futures-rules.md has
-// the rules.
+// their position, and orders beyond the account's allowance (docs/reference/futures-rules.md).
 //
 // These cancels are not responses to the current command. They use the OrderTable's scratch.
 // Cost: constant for most fills. A taker visits the reducing orders of each of its parties.

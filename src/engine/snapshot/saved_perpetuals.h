@@ -1,7 +1,7 @@
 // The perpetual contracts in a snapshot.
 //
 // Format: one SavedPerpetuals; each contract's symbol slot and record; the part that
-// risk_snapshot.h describes; then one SavedPerpetualOrder for each open order, contract by contract.
+// risk_snapshot.h describes; then a SavedPerpetualOrder for each open order, contract by contract.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// The header of the engine's part of a snapshot. docs/reference/formats/snapshot.md describes the
-// rest.
+// The header of the engine's part of a snapshot: see docs/reference/formats/snapshot.md.
 #pragma once
 
 #include <cstdint>

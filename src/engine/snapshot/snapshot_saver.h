@@ -1,5 +1,4 @@
-// Writes the engine's part of a snapshot: a SnapshotHeader, then the records of each table in a
-// fixed order, so that equal states give equal bytes. snapshot_records.h defines the records.
+// Writes the engine's part of a snapshot: the header, then each table's records in a fixed order.
 //
 // Threads: saving may run in a forked child, so it allocates no memory and takes no lock.
 #pragma once

@@ -33,7 +33,7 @@ struct FeeTier {
 };
 static_assert(sizeof(FeeTier) == 16);
 
-// What keeps a profile equal on all clusters. Zero before rules 9.
+// The data that keeps an account's profile equal on all clusters. Zero before rules 9.
 struct ProfileLink {
   enum Part : std::uint8_t { kFees, kFuturesFees, kTradeGroup, kStatus, kParts };
 
@@ -123,7 +123,7 @@ class AccountProfileTable {
   // The rates that the account pays on a symbol whose standard rates are `symbol`.
   [[nodiscard]] FeeRates RatesOf(std::uint32_t account, std::uint32_t day,
                                  const FeeRates& symbol) const;
-  // The same on a contract, since rules 9: the account's futures rates, or else the lower of the
+  // The rates on a contract, since rules 9: the account's futures rates, or else the lower of the
   // contract's rates and RatesOf.
   [[nodiscard]] FeeRates FuturesRatesOf(std::uint32_t account, std::uint32_t day,
                                         const FeeRates& contract) const;

@@ -57,7 +57,7 @@ class AccountTable {
     digest_ += DigestOf(slot);
     return slot;
   }
-  // Adds an account that is frozen or restricted if its owner is. Slot 0 is an active owner.
+  // Adds an account with its owner's freeze or restriction. Owner slot 0 counts as active.
   AccountSlot AddLike(std::uint64_t id, AccountSlot owner) {
     const AccountSlot slot = Add(id, sbe::AccountStatus::ACTIVE);
     if (owner != kNoAccount) {
@@ -65,7 +65,7 @@ class AccountTable {
     }
     return slot;
   }
-  // If `slot` is 0, adds the row of a registered account and sets `slot`. Requires a free slot then.
+  // If `slot` is 0, adds a registered account's row, which requires room, and sets `slot`.
   void EnsureRow(std::uint64_t id, AccountSlot& slot) {
     if (slot == kNoAccount) [[unlikely]] {
       slot = Add(id, sbe::AccountStatus::ACTIVE);
@@ -77,7 +77,6 @@ class AccountTable {
     accounts_[slot].is_restricted = is_restricted;
     digest_ += DigestOf(slot);
   }
-  // Numbers the account's next private event.
   std::uint64_t NextPrivateSequence(AccountSlot slot) {
     Account& account = accounts_[slot];
     digest_ += account.sequence_key;

@@ -90,7 +90,7 @@ class AssetTable {
     digest_ += DigestOf(count_);
     return count_;
   }
-  // Requires a name other than the current one: a former name, or a new one for which there is room.
+  // Requires one of the asset's former names, or a new name and room for another former name.
   void Rename(std::uint32_t slot, const AssetName& name) {
     digest_ -= DigestOf(slot);
     Former& former = former_[slot];

@@ -1,8 +1,9 @@
-// The newest crossings: funds that have left for another cluster, or have arrived from one. The
-// other cluster has the twin of each, so either can restore what the other has lost.
+// The newest crossings: funds that have left for another cluster, or have arrived from one. Both
+// clusters record each crossing, so either can restore what the other has lost.
 //
-// Shape: a ring with a hash index. Each crossing has a serial number, from 0. When the ring is full,
-// the oldest crossing is dropped, and the horizon of its sequence of numbers rises.
+// Shape: a ring with a hash index. Each crossing has a serial number, from 0. A full ring drops its
+// oldest crossing. Each direction of a pair of clusters, and each symbol, has a *horizon*: the
+// highest transfer or migration number whose crossings may be missing.
 #pragma once
 
 #include <cstddef>

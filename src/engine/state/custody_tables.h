@@ -65,21 +65,21 @@ struct ExpiringPayment {
 [[nodiscard]] TableKey AddressKey(const PaymentAddress& address);
 [[nodiscard]] TableKey PaymentIdKey(std::uint64_t scope, std::string_view id);
 [[nodiscard]] constexpr TableKey OutcomeKey(std::uint64_t withdrawal) { return {0, 0, withdrawal}; }
-// In the table `receipts`: the result is the arrival time up to which an imported account's deposits
-// belong to another system.
+// Key in `receipts`. The result is an imported account's cutoff: deposits that arrived up to that
+// time belong to the previous system.
 [[nodiscard]] constexpr TableKey DepositCutoffKey(std::uint64_t account) { return {0, 3, account}; }
-// What an operator has moved alone, in the table `usage`.
+// Key in `usage`: the amount that an operator has moved without a second operator's approval.
 [[nodiscard]] constexpr TableKey OperatorUsageKey(std::uint64_t main_account, std::uint32_t asset) {
   return {main_account, asset, 1};
 }
-// An action that waits for a second operator, in the table `receipts`: the result is the first
-// operator, and the content is a hash of the action and the day. The number of places bounds the proposals
-// that nobody takes up; a new proposal replaces the one in its place.
+// Key in `receipts` of a proposal: an action that waits for a second operator. The result is the
+// first operator, and the content is a hash of the action and the day. A new proposal replaces the
+// one with the same key, which bounds the proposals that nobody approves.
 [[nodiscard]] constexpr TableKey ProposalKey(std::uint64_t action) {
   constexpr std::uint64_t kPlaces = 4'096;
   return {0, 2, action % kPlaces};
 }
-// A second row for a proposal whose hash has 128 bits: the result is their upper half.
+// A second row for a proposal with a 128-bit hash: the result is the hash's upper half.
 [[nodiscard]] constexpr TableKey ProposalHighKey(std::uint64_t action) {
   return {0, 4, ProposalKey(action)[2]};
 }
@@ -114,12 +114,13 @@ class CustodyTables {
   // Since rules 9. Both require a known address; GiveAddress requires one without an account.
   void GiveAddress(const PaymentAddress& address, std::uint64_t account);
   void RetireAddress(const PaymentAddress& address);
-  // Takes all unused addresses out of the pools. With `held_ns`, ReturnHeldAddresses can bring them
-  // back. Without it, they and the held ones are retired. Cost of both: linear in the addresses.
+  // Takes all unused addresses out of the pools. With `held_ns`, they are held: ReturnHeldAddresses
+  // can bring them back. Without it, they and all held addresses are retired.
   void WithdrawUnusedAddresses(std::optional<std::int64_t> held_ns);
-  // Puts the addresses with a later `held_ns` back into their pools, and retires the other held ones.
+  // Returns the addresses held since after `after_ns` to their pools, and retires the other held
+  // addresses. Cost of this and the previous method: linear in the number of addresses.
   void ReturnHeldAddresses(std::int64_t after_ns);
-  // Call once, when rules 9 begin. Cost: linear in the number of addresses.
+  // Indexes the addresses by canonical spelling. Call once, when rules 9 begin. Cost: linear.
   void MergeSpellings();
 
   // ---- funds outside the balances; assets are ids ----
@@ -140,14 +141,14 @@ class CustodyTables {
 
   // Returns NONE for an unknown external id.
   [[nodiscard]] sbe::PaymentState::Value StateOfDeposit(const TableKey& key) const;
-  // Requires that the payment has a receipt, so the queue always has room.
+  // Queues a payment's receipts for expiry. Requires a receipt, so the queue always has room.
   void LetExpire(ExpiringPayment payment, std::int64_t now_ns);
-  // Call for each new deposit. Once a deposit's receipt has expired, undated deposits are refused.
-  // So deposits keep their receipts until the connector has dated all of them for a day.
+  // Call for each new deposit; a dated one has an arrival time. Once any deposit's receipt has
+  // expired, undated deposits are refused. So none expires until all have been dated for a day.
   void NoteDeposit(bool is_dated, std::int64_t now_ns);
-  // Erases the receipts of a few old payments, if the table is over half full with this pool.
+  // Erases a few old payments' receipts if the table is over half full. `accounts`: the pool size.
   void ExpireReceipts(std::uint32_t accounts, std::int64_t now_ns);
-  // Whether a deposit without a receipt may have been credited. 0 stands for any time.
+  // Whether a deposit may have been credited although it has no receipt. `arrived_s` 0: any time.
   [[nodiscard]] bool MayHaveExpired(std::uint32_t arrived_s) const {
     return expiry_.horizon_s != 0 && arrived_s <= expiry_.horizon_s;
   }

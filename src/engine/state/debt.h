@@ -19,7 +19,6 @@ struct Debt {
   bool is_new;          // the debt has grown under rules 8
 };
 
-// Returns an asset's or a symbol's name without its padding.
 inline std::string_view Unpadded(const char (&name)[16]) {
   return {name, std::ranges::find(name, '\0')};
 }

@@ -1,8 +1,8 @@
 // The replicated state that ends a dead client's orders: "Order guards" in
 // docs/reference/matching.md.
 //
-// The table has its own memory, which an engine reserves at its first use. Other orders pay nothing
-// for it: a binding names its order, so nobody has to erase it when the order ends.
+// The table has its own memory, which an engine reserves at its first use. Unguarded orders cost
+// nothing extra: a binding contains its order's id, so it need not be erased when the order ends.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,7 @@
 
 namespace lockstep {
 
-// One connection of an account.
+// One connection of an account. A *writer* identifies a leader's process and ingress epoch.
 struct ConnectionName {
   std::uint64_t id;      // a binary session, or the connection of a durable session
   std::uint64_t writer;  // of a binary session's entries; 0: a durable session

@@ -1,8 +1,8 @@
 // How much of its owner's balance an open spot order locks.
 //
 // The two orders of an OCO pair have no lock of their own: their list holds one lock for both. A
-// pending leg has none either: its list holds its reserve (checks/leg_funds.h), and what the working
-// order has received so far.
+// pending leg has none either: its list holds the leg's reserve (checks/leg_funds.h), and what the
+// working order has received so far.
 #pragma once
 
 #include <cstdint>

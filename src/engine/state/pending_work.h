@@ -1,6 +1,5 @@
-// The replicated state of work that is too large for one entry: "Bounded work" in
-// docs/reference/matching.md. The tables have their own memory, which an engine reserves at their
-// first use.
+// The replicated state of work that is too large for one entry: docs/reference/matching.md, §23.
+// The tables have their own memory, which an engine reserves at their first use.
 #pragma once
 
 #include <algorithm>
@@ -25,7 +24,7 @@ namespace lockstep {
 
 // Which of an account's orders a CancelAll names.
 struct CancelFilter {
-  // The group of the orders whose connection has ended. Has does not know them: see IsOrphan.
+  // Selects the orders whose connection has ended. Has cannot test for that: use IsOrphan.
   static constexpr std::uint8_t kOrphans = UINT8_MAX;
 
   std::uint16_t symbol = 0;  // a slot; 0: all symbols that accept cancels
@@ -80,7 +79,7 @@ struct PendingCancel {
   std::array<std::byte, kMaxCommandNoteBytes> note{};
 };
 
-// An auction whose call phase has ended, and whose trades go on.
+// An auction whose call phase has ended, and whose trades continue in later entries.
 struct PendingUncross {
   Clearing clearing;
   std::uint64_t status;  // the TradingStatus that follows

@@ -1,7 +1,7 @@
 // The replicated records of the services: "Records" in docs/reference/matching.md.
 //
-// Records differ a thousandfold in size and need two orders, so these tables alone use the heap.
-// The capacity in each command bounds them. Writing a snapshot does not allocate.
+// Records differ a thousandfold in size and are sorted by name and by version, so only these tables
+// use the heap. Each command's capacity bounds them. Writing a snapshot does not allocate.
 #pragma once
 
 #include <array>
@@ -23,7 +23,7 @@ namespace lockstep {
 
 class RecordTable {
  public:
-  // A repeat of one of this many batches is ignored.
+  // The table remembers the outcomes of this many batches, and ignores a repeat of any of them.
   static constexpr std::size_t kKeptOutcomes = 4'096;
   static constexpr std::size_t kKeptPoints = 65'536;
   // What a record costs besides its name and value.
@@ -44,8 +44,8 @@ class RecordTable {
   // Takes a command that ServiceRecords::IsWellFormed accepts. A first piece drops an unfinished
   // batch, a piece out of order is ignored, and the last piece commits.
   void AddPiece(std::span<const std::byte> command, std::int64_t now_ns);
-  // Applies all writes or none. Versions follow the microseconds of `now_ns`, so that a log that has
-  // gone back does not use them again.
+  // Applies all writes or none. Versions derive from `now_ns` in microseconds, so that none is
+  // reused after a rollback of the log.
   BatchOutcome Commit(std::string_view batch, std::uint64_t commit, std::uint32_t capacity_mib,
                       std::int64_t now_ns);
 
@@ -108,7 +108,7 @@ class RecordTable {
 
 class ServiceRecords {
  public:
-  // Both are defined with the tables, so that their users need no code of the maps.
+  // Both are defined in the .cc file, so that callers need not instantiate the maps' code.
   ServiceRecords();
   ~ServiceRecords();
 

@@ -1,4 +1,4 @@
-// Which of its account's places a session takes: "Durable sessions" in docs/reference/matching.md.
+// Gives a durable session one of its account's numbered places: docs/reference/matching.md, §21.
 #pragma once
 
 #include <cstdint>

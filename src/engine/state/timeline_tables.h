@@ -14,7 +14,7 @@
 
 namespace lockstep {
 
-// The share of the id floor that applies to a contract's order ids.
+// A contract's order ids must stay below 10^12, so they jump by only one id per this many µs.
 inline constexpr std::uint64_t kMicrosecondsPerContractOrder = 10'000;
 
 class TimelineTables {

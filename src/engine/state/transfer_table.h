@@ -116,7 +116,8 @@ class Transfers {
   void Refuse(Transfer transfer);
   // Drops the refused transfers up to `number`, which their source has finished.
   void Settle(std::uint32_t pair, std::uint64_t number);
-  // Uses up the outgoing numbers up to `number`, or uses up and settles the incoming ones.
+  // Raises the pair's last outgoing number to `number` if `is_sent`. Otherwise raises its last
+  // incoming number, and settles the transfers up to it.
   void SkipTo(std::uint32_t pair, std::uint64_t number, bool is_sent);
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }

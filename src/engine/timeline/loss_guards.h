@@ -1,5 +1,5 @@
-// Makes a state safe for those who may know entries that it lacks. docs/reference/matching.md,
-// "Timelines", has the reason for each change.
+// Makes the state safe after a possible loss of log entries that clients or other systems have
+// already seen. "Timelines" in docs/reference/matching.md has the reason for each change.
 #pragma once
 
 #include <cstdint>
@@ -13,24 +13,25 @@ struct GuardedParts {
   bool sessions = false;
 };
 
-// Guards the custody and the durable sessions, under any rules. Writes no event. A repeat at the
-// same time changes nothing.
+// Guards the custody and makes durable sessions reset their numbers, under any rules. Writes no
+// event. A repeat at the same engine time changes nothing.
 GuardedParts GuardLostTail(EngineState& state);
 
 // Moves the ids of orders, trades and payments beyond any that may be lost.
 void JumpIds(EngineState& state);
 
-// Records a LogBreak before this entry. A new log needs some entries before its timeline, so that
-// break reaches back to its start.
+// Records a LogBreak before this entry. A new log has some entries before its timeline begins, so
+// with `is_new_log` the break starts at position 0.
 void NoteBreak(EngineState& state, bool is_new_log);
 
-// The part of both guards that stops nothing, for a start that has probably lost no entry: moves the
-// ids and withdraws the unused deposit addresses: it holds them back under an AddressLease, and
-// retires them otherwise. Writes no event.
+// For a start that has probably lost no entry, so nothing is suspended. Raises the ids, and takes
+// the unused deposit addresses out of the pools: they are held while an AddressLease lasts, and
+// retired otherwise. Writes no event.
 GuardedParts GuardStart(EngineState& state);
 
-// A connector has seen the log up to this time, and nothing later. Grants or extends its
-// AddressLease, unless another holds it, and returns the addresses of later starts. Writes no event.
+// Grants or extends a connector's AddressLease, unless another connector holds it. If it was the
+// last holder, the addresses held by starts after `seen_ns`, the last log time that it saw, return
+// to the pools. All other held addresses are retired. Writes no event.
 GuardedParts LeaseAddresses(EngineState& state, std::uint64_t claimant, std::int64_t seen_ns);
 
 }  // namespace lockstep

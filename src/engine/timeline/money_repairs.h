@@ -1,7 +1,7 @@
-// The kinds of TimelineStep that repair transfers and balances on a held cluster.
+// The kinds of TimelineStep that repair transfers and balances, while the cluster is held (HOLD).
 //
-// A debit never makes a balance negative. What it cannot take stays as the account's shortfall, which
-// later repairs of that account pay off first.
+// A debit never makes a balance negative. What it cannot take becomes the account's shortfall,
+// which later repairs of that account pay off first.
 #pragma once
 
 #include <cstddef>

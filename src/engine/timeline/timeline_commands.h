@@ -37,7 +37,7 @@ class TimelineCommands {
 
   // Ends with a TimelineReport, or returns the reason for which the caller writes a Reject.
   [[gnu::cold, gnu::noinline]] RejectReason Step(std::span<const std::byte> command);
-  // If an entry's first command is a node's BEGIN or RUN, executes it ahead of the entry's due work.
+  // If an entry's first command is a node's BEGIN or RUN, executes it before the entry's due work.
   [[gnu::cold, gnu::noinline]] void StepEarly(std::span<const std::byte> command);
 
  private:

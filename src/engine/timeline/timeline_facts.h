@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-// A fact's place has 39 bits for a transfer's number. A repair leaves half of them unused.
+// The max number that a repair may set: half of what fits the 39 bits in a fact's `place` cursor.
 inline constexpr std::uint64_t kMaxTransferNumber = std::uint64_t{1} << 38U;
 
 // Finds the first fact after `place`, which starts at 0, and advances `place` to it. Returns false

@@ -25,8 +25,7 @@ void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpe
 // positions for a margin check, in batches.
 void ChangeSpec(FuturesState& state, std::uint32_t contract, const ContractSpec& spec);
 
-// Requires a mark above 0. CheckMargins finds the margin groups that it puts at risk.
-// Cost: constant.
+// Requires a mark above 0. CheckMargins finds the margin groups that the new mark puts at risk.
 inline void SetMark(FuturesState& state, std::uint32_t contract, std::int64_t mark) {
   state.Contract(contract).mark = mark;
 }

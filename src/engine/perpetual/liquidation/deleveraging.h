@@ -4,7 +4,7 @@
 // The first pass reduces a position only as far as its margin group stays healthy. If the price
 // recovers a deficit, a second pass takes the remainder from groups whose equity does not turn
 // negative. Those groups get another margin check in the same second.
-// Since rules 10, both passes take no more from a position than its unsettled gain (held_gains.h).
+// With AdlLimit::kGain (rules 10), a position loses at most its unsettled gain (held_gains.h).
 // Cost: each pass builds a queue, and visits at most DeleveragingQueue::kMaxPositions.
 #pragma once
 
@@ -25,18 +25,17 @@ struct Deleveraged {
 enum class AdlLimit : std::uint8_t {
   kEquity,
   kGain,  // it also loses no more than its unsettled gain
-  // It gives up nothing while it waits for the mark to come to its price. That would realise its loss.
+  // Skips a position whose loss comes from trading ahead of the mark: closing would realise it.
   kEarlyTrade
 };
 
-// Closes up to `lots` of the insurance fund's position. The price is the mark, shifted in the
-// fund's favour so that closing the whole position would recover `deficit`. Requires that the fund
-// has a position.
+// Closes up to `lots` of the insurance fund's position, which must exist. The price is the mark,
+// shifted in the fund's favour so that closing the whole position would recover `deficit`.
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
                        std::int64_t lots, std::int64_t deficit, AdlLimit limit = AdlLimit::kEquity);
 
-// For display, from 0 to 4: the score in fifths of a high score on its side. Before rules 9, the
-// distance from the mark to the entry price is the score. Returns 0 for a position without a profit.
+// The ADL indicator, 0 to 4: the position's score in fifths of a high score on its side; 0 without
+// a profit. Before rules 9, the score is the distance from the mark to the entry price.
 [[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position);
 
 }  // namespace lockstep

@@ -14,17 +14,17 @@ namespace lockstep {
 
 inline constexpr std::uint32_t kMaxHaircuts = 1'024;
 
-// Whether the trades of earlier seconds that were ahead of the mark count as part of a gain.
+// Whether a gain includes UnsettledTrades::Row::carried, from earlier trades ahead of the mark.
 enum class Carried : std::uint8_t { kCounts, kIgnored };
 
-// Takes up to `due` from the contract's kMaxHaircuts largest gains, largest first. Returns whether it
-// has taken anything; the margin groups then await a check in this second.
+// Takes up to `due` from the contract's kMaxHaircuts largest gains, largest first. Returns whether
+// it took anything; the margin groups that paid are then queued for a check in this second.
 // Cost: a pass over the contract's positions and over all unsettled trades.
 bool TakeHaircuts(FuturesState& state, FuturesHost& host, std::uint32_t contract, std::int64_t due,
                   Carried carried);
 
-// Before the takeover of a cross margin group: pays what its wallet holds for closed and isolated
-// positions to their contracts' funds, up to `max_amount` in all. Returns the amount.
+// Call before the takeover of a cross margin group. Pays the held gains of the account's closed and
+// isolated positions from its wallet to their contracts' funds. Returns the sum, <= `max_amount`.
 std::int64_t SurrenderGains(FuturesState& state, FuturesHost& host, std::uint32_t account,
                             std::int64_t max_amount);
 

@@ -8,8 +8,8 @@
 // Groups whose risk thresholds were crossed are checked first, then groups that have changed since
 // the last second. A group waits while all its positions are frozen; before rules 8, while any is.
 //
-// Since rules 8, forced orders come last: the insurance funds first take over the bankrupt and
-// recover their deficits. Otherwise a winner could exit before deleveraging reaches it.
+// Since rules 8, forced orders come last: the insurance funds first take over the bankrupt groups
+// and recover their deficits. Otherwise a winner could exit before deleveraging reaches it.
 //
 // A healthy group gets a margin call if its equity is at or below 5/4 of its maintenance margin,
 // unless the previous check found the same.

@@ -37,8 +37,7 @@ class SortedPositions {
   std::size_t count_ = 0;
 };
 
-// How far the equity is above the takeover level, which is 3/4 of the maintenance margin, or 0
-// before rules 8.
+// The equity above the takeover level, which is 3/4 of the maintenance margin (0 before rules 8).
 [[nodiscard]] std::int64_t AboveTakeover(const FuturesState& state,
                                          const MarginGroupHealth& health);
 // A position's share of the equity, in proportion to its maintenance margin.

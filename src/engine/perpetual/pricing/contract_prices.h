@@ -67,7 +67,7 @@ class ContractPrices {
   // it is not stale. A second call changes nothing.
   void BeginDelisting() { is_delisted_ = 1; }
 
-  // Validates this contract's price in a PostPrices command. Changes nothing.
+  // Validates this contract's price in a PostPrice command. Changes nothing.
   [[nodiscard]] PostError CheckPost(std::uint32_t feed, std::uint64_t number,
                                     std::int64_t feed_time_ns, std::int64_t price) const {
     return index_.Check(feed, number, feed_time_ns, price);
@@ -95,8 +95,7 @@ class ContractPrices {
   // Both are 0 until the first price, and keep their last value while the index is stale.
   [[nodiscard]] std::int64_t mark() const { return mark_; }
   [[nodiscard]] std::int64_t index() const { return index_.index(); }
-  // While the index is stale, the mark liquidates and triggers nothing, and only reducing orders
-  // are accepted.
+  // While the index is stale, nothing is liquidated or triggered, and orders may only reduce.
   [[nodiscard]] bool is_stale() const { return index_.is_stale(); }
 
   [[nodiscard]] std::int64_t last_funding_rate() const { return funding_.last_rate(); }

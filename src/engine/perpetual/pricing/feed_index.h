@@ -22,14 +22,12 @@
 
 namespace lockstep {
 
-// One feed in a contract's spec.
 struct FeedSpec {
   std::uint32_t feed;  // id; above 0
   std::uint32_t weight;
   bool is_own_market;
 };
 
-// Why a feed's price is rejected.
 enum class PostError : std::uint8_t {
   kNone = 0,
   kUnknownFeed,  // the contract has no such feed
@@ -65,8 +63,7 @@ class FeedIndex {
   // Makes the index stale, as if too few feeds had been live at the last Update.
   void Freeze() { live_since_ns_ = 0; }
 
-  // The index as of the last Update, or 0 if it has never been live. A stale index keeps its last
-  // value.
+  // The index as of the last Update; 0 if it has never been live. A stale index keeps its value.
   [[nodiscard]] std::int64_t index() const { return index_; }
   [[nodiscard]] bool is_stale() const {
     return live_since_ns_ == 0 || updated_ns_ - live_since_ns_ < kRecoveryNs;

@@ -1,5 +1,5 @@
-// The mark price, at which positions are valued and liquidated. It is the median of three prices,
-// so that no single one can move it:
+// The mark price before rules 8; since then, the mark equals the index (Safeguard::kIndexMark). It
+// is the median of three prices, so that no single one can move it:
 //
 //   1. the index, plus the last funding rate prorated to the time until the next funding
 //   2. the index, plus the mean basis: our mid price minus the index (BasisSamples)
@@ -51,7 +51,6 @@ class BasisSamples {
 static_assert(std::is_trivially_copyable_v<BasisSamples>);
 static_assert(std::has_unique_object_representations_v<BasisSamples>);
 
-// What the mark price needs to know about the next funding.
 struct UpcomingFunding {
   std::int64_t last_rate;   // within ±kMaxFundingRate
   std::int64_t left_s;      // until it is due

@@ -33,10 +33,9 @@ class FillTrial {
     std::int64_t fee;
   };
 
-  // Books the fill on the copy. Returns false and changes nothing if the fill would leave too
-  // little equity in the position's margin group, or would draw on the wallet and leave too little
-  // in the cross margin group. "Matches" in docs/reference/futures-rules.md says how much is
-  // needed.
+  // Books the fill on the copy. Returns false, and changes nothing, if the fill leaves too little
+  // equity in the position's margin group, or draws on the wallet and leaves too little in the
+  // cross margin group. "Matches" in docs/reference/futures-rules.md has the amounts.
   [[nodiscard]] bool CanAfford(const FuturesContract& contract, const Fill& fill);
   // Like CanAfford, but faster: a result of false leaves the trial unusable.
   [[nodiscard]] bool BookAndCheck(const FuturesContract& contract, const Fill& fill);
@@ -59,8 +58,8 @@ class FillTrial {
   struct FrozenRisk;
 
   [[nodiscard]] FrozenRisk FrozenRiskOf(const FuturesContract& contract, PositionSide side) const;
-  // Whether the fill only closes lots, and yet brings its margin group nearer to a bankruptcy that a
-  // frozen mark would hide.
+  // Whether a fill that only closes lots takes margin away from frozen positions. Their stale mark
+  // would hide a bankruptcy.
   [[nodiscard, gnu::cold, gnu::noinline]] bool ShiftsMargin(const FuturesContract& contract,
                                                             const Fill& fill) const;
   [[nodiscard]] bool ClosesNearMark(const FuturesContract& contract, const Fill& fill) const;

@@ -1,11 +1,11 @@
 // The gains that a position has made since the settled mark, by the mark's move and by its trades.
 //
-// What one position has gained, others have lost, and some of them may be bankrupt. So a gain is held
-// until the mark has settled: it cannot leave the futures wallet, and it pays for no trade. Until
-// then, an insurance fund can take it back (liquidation/haircuts.h).
+// One position's gain is others' loss, and some of them may be bankrupt. So a gain is held until
+// the mark has settled: it cannot leave the futures wallet, and it pays for no trade. Until then,
+// an insurance fund can take it back (liquidation/haircuts.h).
 //
-// The market can be ahead of the feeds. A trade far from the mark therefore stays unsettled for
-// several seconds, or until the mark has come to its price.
+// The market can be ahead of the feeds. A trade far from the mark is therefore *early*: its gain is
+// *carried*, and stays unsettled for several seconds or until the mark reaches the trade's price.
 // Cost: linear in the account's rows in UnsettledTrades.
 #pragma once
 
@@ -22,7 +22,7 @@ namespace lockstep {
   const ContractAccount& owner = state.ContractAccountOf(position);
   return {.account = owner.account, .contract = owner.contract, .is_short = position % 2 == 1};
 }
-// Returns an empty position's slot, or 0, if the position has no lots.
+// The position's slot. For a position without lots, this is 0 or the slot of an empty position.
 [[nodiscard]] inline std::uint32_t SlotOf(const FuturesState& state, const PositionId& id) {
   return state.FindPosition(id.account, id.contract,
                             id.is_short ? PositionSide::kShort : PositionSide::kBoth);
@@ -44,7 +44,7 @@ struct UnsettledGain {
 };
 [[nodiscard]] UnsettledGain UnsettledGainOf(const FuturesState& state, const PositionId& id);
 
-// The gain of a row's trades that is held. A carried loss frees nothing.
+// The held gain of a row's trades. A carried loss does not reduce it.
 [[nodiscard]] inline std::int64_t HeldOfTrades(const UnsettledTrades::Row& row) {
   return ToAmount(Int128{row.gain} + std::max<std::int64_t>(0, row.carried));
 }
@@ -58,8 +58,8 @@ struct UnsettledGain {
 [[nodiscard]] std::int64_t HeldGains(const FuturesState& state, const MarginGroup& group,
                                      const MarginGroupHealth& health);
 
-// Runs after both sides of a trade in the book have been added to these rows. `lots` are the maker's,
-// and negative for a sell.
+// Carries a trade's gain if the trade is early, or either row still carries one. Call it after
+// adding both sides to these rows. `lots` are the maker's, and negative for a sell.
 void CarryIfEarly(FuturesState& state, std::uint32_t maker_row, std::uint32_t taker_row,
                   std::int64_t lots, std::int64_t notional);
 // Runs just before the marks of the contracts that are not frozen become their settled marks.

@@ -1,10 +1,10 @@
-// Remembers each account's free margin and order allowance, because computing them visits all of the
-// account's contracts. Not replicated state: a replica with an empty cache must decide the same.
+// Remembers each account's free margin and order allowance, because computing them visits all its
+// contracts. Not replicated state: a replica with an empty cache must decide the same.
 //
-// Only the checks of a customer's order read the cache, and the cache only ever accepts. An entry is
-// forgotten when the account's wallet or a position changes. Everything else that can change a
-// margin, such as a mark price or a leverage, happens outside order commands, and the Dispatcher
-// then forgets all entries. The audit compares each entry with the computed values.
+// Only the checks of a customer's order read the cache, and a cached value never rejects an order.
+// An entry is forgotten when the account's wallet or a position changes. Everything else that can
+// change a margin, such as a mark price or a leverage, happens outside order commands, and the
+// Dispatcher then forgets all entries. The audit compares each entry with the computed values.
 #pragma once
 
 #include <algorithm>

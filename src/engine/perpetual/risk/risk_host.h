@@ -19,8 +19,7 @@ struct ForcedOrder {
   std::int64_t limit_ticks;  // the worst price
 };
 
-// Changes to positions and wallets that are not trades. They do not affect the last price, candles
-// or volume.
+// Changes to positions and wallets other than trades. They affect no last price, candle or volume.
 enum class PositionChangeReason : std::uint8_t {
   kFunding,         // paid or received
   kRemainder,       // the rounding remainder of funding or delisting, to the insurance fund
@@ -56,8 +55,8 @@ class FuturesHost {
   virtual void CancelExcessOrders(std::uint32_t account) = 0;
   // Matches the order against the book, best price first, and calls trades.Book for each match.
   virtual void Trade(const ForcedOrder& order, ForcedTrades& trades) = 0;
-  // Whether this entry's cancels and trades have used up its budget. The last forced order may then
-  // have stopped early, and the next entry repeats it: small orders must not shield the book.
+  // Whether this entry has used up its budget of cancels and trades. The last forced order may have
+  // stopped early, so the next entry repeats it. Otherwise many tiny orders could block it.
   [[nodiscard]] virtual bool IsBusy() const { return false; }
   // The margin group's equity has fallen to 5/4 of its maintenance margin.
   virtual void CallMargin(const MarginGroup& group) = 0;

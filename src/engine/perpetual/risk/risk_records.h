@@ -1,8 +1,7 @@
 // The records of accounts, positions and contracts in perpetual futures.
 //
 // A position is an account's exposure in one contract on one side. A contract account is an
-// account's whole state in one contract: its settings, its positions and the notional of its open
-// orders.
+// account's whole state in one contract: settings, positions and the notional of open orders.
 //
 // Units: amounts, notionals and prices in 1e-8 of the quote asset, quantities in lots.
 #pragma once
@@ -16,8 +15,7 @@
 
 namespace lockstep {
 
-// An account has one position per contract (kBoth) in one-way mode, and a long and a short position
-// in hedge mode.
+// An account has one position per contract (kBoth) in one-way mode, and two in hedge mode.
 enum class PositionSide : std::uint8_t {
   kBoth = sbe::HoldingSide::BOTH,
   kLong = sbe::HoldingSide::LONG,
@@ -63,9 +61,9 @@ struct ContractAccount {
   bool is_isolated;
   std::array<MarginStatus, 2> margin_statuses;  // by position, if they are isolated
   std::uint8_t reserved;
-  // Since rules 9: the fees that the open lots have earned the exchange. An insurance fund may give
-  // up this much to sell the lots, and an accomplice who buys them still gains nothing. Since rules
-  // 10, the fee account pays a fund its credit.
+  // Since rules 9: the fees that the open lots have paid. An insurance fund may give up this much
+  // to sell the lots, because a colluding buyer then still gains nothing overall. Since rules 10,
+  // the fee account pays this credit to the fund in a takeover.
   std::int64_t fee_credit;
   std::array<Position, 2> positions;  // kBoth or kLong, and kShort
 };

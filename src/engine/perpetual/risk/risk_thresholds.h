@@ -41,7 +41,6 @@ enum class Watch : std::uint8_t {
 // Cost: O(log n) for each of its positions.
 bool SetRiskThresholds(FuturesState& state, const MarginGroup& group,
                        const MarginGroupHealth& health, Watch watch);
-// Stores the thresholds of one position.
 void PlaceRiskThresholds(FuturesState& state, std::uint32_t position,
                          const RiskThresholds& thresholds);
 void RemoveRiskThresholds(FuturesState& state, const MarginGroup& group);

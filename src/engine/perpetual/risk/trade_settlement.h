@@ -5,8 +5,7 @@
 // notional. So no average price is stored or rounded.
 //
 // Opening an isolated position transfers notional / leverage from the wallet. Closing returns the
-// closed share of the isolated margin, plus the PnL. A larger loss comes out of the remaining
-// margin.
+// closed share of the isolated margin, plus the PnL. The remaining margin pays any larger loss.
 //
 // Funding that the position owes is booked first.
 // Cost: constant, plus O(log n) to index the entry price.
@@ -40,8 +39,7 @@ struct FillResult {
   std::uint32_t unsettled_row = 0;  // since rules 10
 };
 
-// Requires FuturesState::HasRoomFor. In hedge mode, the fill must not close more lots than the
-// position has.
+// Requires FuturesState::HasRoomFor. In hedge mode, the fill must not close more than the position.
 FillResult BookFill(FuturesState& state, const PositionFill& fill);
 
 // Lots that pass from a position to the contract's insurance fund, without a trade or a fee.

@@ -1,8 +1,8 @@
 // What each position's trades have gained against the settled mark. The gains of a contract's rows
 // sum to 0. held_gains.h has the rules that use them.
 //
-// Shape: one row for each position that has traded since the settlement, in the order of their first
-// trades. A row outlives its position, and even its contract account.
+// Shape: one row for each position that has traded since the settlement, in order of first trade. A
+// row outlives its position, and even its contract account.
 // Cost: a look-up walks the account's rows.
 #pragma once
 
@@ -30,7 +30,7 @@ class UnsettledTrades {
  public:
   struct Row {
     std::int64_t gain;
-    // What is left of earlier trades at a price that the mark has yet to reach.
+    // The unsettled gain of older trades, at a price that the mark has yet to reach.
     std::int64_t carried;
     std::int64_t early;  // what such trades since the settlement have gained against their mark
     std::uint32_t account;
@@ -87,8 +87,8 @@ class UnsettledTrades {
   void AddEarly(std::uint32_t row, std::int64_t gain, std::uint8_t settlements);
   // Appends a whole row. Requires room, and that the position has none.
   void Append(const Row& row);
-  // Ends the rows for which `carry_of` returns 0, and leaves those alone for which it returns nothing.
-  // The others keep that amount, but no contract carries more gains than losses.
+  // Sets each row's carried gain to `carry_of(row)`: 0 removes the row, and nullopt leaves it
+  // alone. Where a contract would carry more gains than losses, its gains are scaled down to match.
   template <class CarryOf>
   void Settle(const CarryOf& carry_of) {
     BeginSettlement();
