@@ -6,12 +6,11 @@
 //         └───────────────────────────── EventRing ◄─────────────────────────────────────┘
 //                                            └─► router's thread, and history's two threads
 //
-// While both are idle, the binary gateway's thread does the work of a standalone exchange's
-// sequencer and engine threads itself (FastPath).
-// Other threads: the trading loops (HTTP), the stream loops (market data WebSockets), the FIX loops, the audit
-// log's writer, and the main thread, which monitors storage.
-// Threads: only the main thread, which calls Start, may call the methods; any thread may call
-// Health.
+// While a standalone exchange's sequencer and engine threads are idle, the binary gateway's thread
+// does their work itself (FastPath).
+// Other threads: the trading loops (HTTP), the stream loops (market data WebSockets), the FIX
+// loops, the audit log's writer, and the main thread, which monitors storage.
+// Threads: any thread may call Health; the main thread calls Start and all other methods.
 #pragma once
 
 #include <atomic>
@@ -80,7 +79,6 @@ class ExchangeProcess {
   // kAlreadyExists (another process uses the directory).
   [[nodiscard]] static Result<std::unique_ptr<ExchangeProcess>> Start(
       std::unique_ptr<NodeRole> role);
-  // Stops everything; see Stop.
   ~ExchangeProcess();
   ExchangeProcess(const ExchangeProcess&) = delete;
   ExchangeProcess& operator=(const ExchangeProcess&) = delete;

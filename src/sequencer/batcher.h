@@ -6,9 +6,8 @@
 // Time: when log time reaches the state machine's next deadline, the batcher puts a Tick before the
 // commands. It logs no further Tick until that one has been applied.
 // History: while history's backlog is too large, IntakePace throttles commands, but not Ticks.
-// Readers: while they lag, ReaderPace holds back commands and the Ticks for continued work.
-// Leadership: while this node accepts no commands, the batcher drops the contents of the ring and
-// logs nothing.
+// Readers: while event readers lag, ReaderPace holds back commands and Ticks for continued work.
+// Leadership: while this node accepts no commands, the batcher drops them all and logs nothing.
 //
 // Threads: the sequencer thread; any thread may read the counters.
 #pragma once

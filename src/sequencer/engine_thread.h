@@ -43,8 +43,7 @@ struct EngineThreadOptions {
 
 class EngineThread {
  public:
-  // Called on this thread for each query. The handler must publish the events that it writes to the
-  // event ring.
+  // Called on this thread for each query. Must publish the events that it writes to the event ring.
   using QueryHandler = std::function<void(std::span<const std::byte>)>;
 
   // All references must outlive this object. Commits notify the query ring's waker.

@@ -33,9 +33,9 @@ class FastPath {
   FastPath(SequencerThread& sequencer, EngineThread& engine, EventRing& events, const Clock& clock)
       : sequencer_(sequencer), engine_(engine), events_(events), clock_(clock) {}
 
-  // Call this after writing commands quietly to the ingress ring. `poll` must read some events with
-  // the caller's reader and send the responses; it may be called several times, and must not call
-  // TryRun. False: nothing was done, and the caller must notify the ingress ring's reader.
+  // Call after writing commands to the ingress ring without waking its reader. `poll` must read
+  // some events with the caller's reader and send the responses; it may be called several times,
+  // and must not call TryRun. False: nothing was done; the caller must wake the ring's reader.
   [[nodiscard]] bool TryRun(const std::function<void()>& poll);
 
   // How often TryRun has returned true.

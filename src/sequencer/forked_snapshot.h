@@ -23,8 +23,7 @@ class ForkedSnapshot {
   ForkedSnapshot();
 
   // Call this on the state machine's thread, between two entries. Overwrites `path`. Returns the
-  // child's process id, which the caller passes to AwaitChild and ReapChild. kIoError: the fork
-  // failed.
+  // child's process id, for AwaitChild and ReapChild. kIoError: the fork failed.
   Result<pid_t> Start(const StateMachine& state, const std::string& path, std::int64_t position,
                       std::int64_t written_ns);
 
@@ -35,8 +34,7 @@ class ForkedSnapshot {
 // Waits until the child has exited but keeps its process id reserved, so that another thread can
 // still kill it safely. Any thread.
 Status AwaitChild(pid_t child, const std::string& path);
-// Releases the process id of a child that has exited. kIoError: the child failed; the message says
-// how.
+// Releases the process id of a child that has exited. kIoError says how the child failed.
 Status ReapChild(pid_t child, const std::string& path);
 
 }  // namespace lockstep

@@ -1,7 +1,7 @@
 // Keeps older snapshots, and with them older log, for the readers of the event stream.
 //
 // A restart needs only the two newest snapshots. The folder snapshots/kept has hard links to a few
-// earlier ones, a quarter of the wanted log apart, so that a replay to any cursor is short. A restore
+// earlier ones, at least `keep_bytes` / 4 apart, so that a replay to any cursor is short. A restore
 // replaces them together with the other snapshots.
 // Half-failure: each step adds or removes one link, and any set of links is valid.
 // Threads: one at a time.
@@ -24,8 +24,8 @@ class KeptSnapshots {
   [[nodiscard]] static std::string PredecessorIn(const std::string& data_directory,
                                                  std::int64_t seed_position);
 
-  // Call before any log is removed. Returns the position from which readers need the log, which is
-  // INT64_MAX if they need none. Trading has priority, so that is also the result after an error.
+  // Call before any log is removed. Returns the position from which readers need the log, or
+  // INT64_MAX if they need none. An error also returns INT64_MAX, because trading has priority.
   [[nodiscard]] std::int64_t Update() const;
 
  private:

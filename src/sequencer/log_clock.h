@@ -32,8 +32,7 @@ class LogClock final : public FollowingClock {
   // Records that the log has entries up to this time, or had them before a snapshot replaced them.
   void Observe(std::int64_t time_ns);
 
-  // Log time minus machine time. Positive: the machine's clock was set back; negative: it was set
-  // forward.
+  // Log time minus machine time: positive if the machine's clock was set back, negative if forward.
   [[nodiscard]] std::int64_t AheadNs() const { return WallNs() - MachineNs(); }
 
  private:

@@ -1,9 +1,9 @@
-// Holds new log entries back while the readers of the event ring lag, so that a response never waits
-// behind a ring full of other events.
+// Holds new log entries back while the readers of the event ring lag, so that a response never
+// waits behind a ring full of other events.
 //
 // The limits are tighter while the engine continues work over several entries, such as a large
 // cancel-all, because every entry then produces many events. A reader that has stopped does not
-// hold the market: the ring fills, and its stall limit decides.
+// hold the market up: the ring fills, and the ring's stall limit then applies.
 //
 // Threads: one.
 #pragma once
@@ -23,7 +23,7 @@ class ReaderPace {
  public:
   // The lag at which commands wait: about 10,000 orders.
   static constexpr std::size_t kMaxLagBytes = std::size_t{4} << 20U;
-  // The same during continued work: about one entry of it.
+  // The lag at which commands wait during continued work: about one entry's events.
   static constexpr std::size_t kMaxLagInWorkBytes = std::size_t{512} << 10U;
   // The lag at which a Tick for continued work waits. Commands therefore go first.
   static constexpr std::size_t kMaxLagForTickBytes = std::size_t{64} << 10U;

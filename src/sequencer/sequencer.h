@@ -3,10 +3,8 @@
 //
 // Lifecycle: Recover() brings the state machine to the end of the log (snapshot, then replay). Then
 // two threads use the sequencer:
-// - The sequencer thread calls Append for each entry, then Commit to make them durable as one
-//   group.
-// - The engine thread calls ApplyCommitted to pass committed entries to the state machine, in
-//   order.
+// - The sequencer thread calls Append for each entry, then Commit to make them durable as a group.
+// - The engine thread calls ApplyCommitted to pass committed entries to the state machine in order.
 // While one of them sleeps, another thread may take its place: see fast_path.h.
 //
 // Positions are byte offsets in the log. An entry's position is the offset of its end, so
@@ -63,8 +61,8 @@ class Sequencer {
   // Append or Commit.
   virtual void SetEngineWaker(Waker& waker, const std::atomic<bool>& early) = 0;
 
-  // Runs the sequencer thread's `loop`, and returns when it has ended. A sequencer whose I/O is bound
-  // to a thread of its own may run the loop there.
+  // Runs the sequencer thread's `loop`, and returns when it has ended. A sequencer whose I/O is
+  // bound to a thread of its own may run the loop there.
   virtual void RunLoop(const std::function<void()>& loop) { loop(); }
 
   // ---- sequencer thread ----
@@ -117,8 +115,8 @@ class Sequencer {
   // Position of the newest snapshot that was written, read back and verified; 0: none.
   [[nodiscard]] virtual std::int64_t snapshot_position() const = 0;
   // True while no entry is accepted. This is permanent after a failed write or sync, but clears
-  // when a full disk has space again. Only a journal has this state: a cluster's member exits, and a
-  // standby lags while it tries again.
+  // when a full disk has space again. Only a journal has this state: a cluster's member exits, and
+  // a standby lags while it tries again.
   [[nodiscard]] virtual bool storage_failed() const { return false; }
   // The human-readable reason: file, call and errno. Empty while storage works.
   [[nodiscard]] virtual std::string StorageError() const { return {}; }

@@ -50,8 +50,7 @@ class SequencerThread {
   // Commits the remaining commands and joins the thread. Idempotent.
   void Stop();
 
-  // Runs one duty cycle and returns the number of appended and committed entries. Public for tests
-  // that call it instead of Start.
+  // Runs one duty cycle and returns the number of appended and committed entries. Public for tests.
   std::size_t DoWork();
 
   // Appends and commits one entry on the calling thread, and leaves any other commands to this

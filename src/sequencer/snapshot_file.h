@@ -6,8 +6,7 @@
 // - chunks: length, CRC32C, up to 256 KiB of the state machine's bytes
 // - trailer: 32 bytes with the number of bytes, the number of chunks and the state's digest
 //
-// If a file is truncated or any byte has changed, reading it returns kCorruption with file and
-// offset.
+// Reading a truncated or changed file returns kCorruption with the file and the offset.
 #pragma once
 
 #include <array>
@@ -31,8 +30,7 @@ inline constexpr std::size_t kSnapshotTrailerBytes = 32;
 // Writes with write(2) from its own buffer and allocates nothing, so it can run in a forked child.
 class SnapshotFileWriter final : public SnapshotWriter {
  public:
-  // `fd` must be an empty file. Works in a forked child too, because the buffer is part of the
-  // object.
+  // `fd` must be an empty file.
   void Begin(int fd, std::int64_t position, std::int64_t written_ns);
   [[nodiscard]] bool Write(std::span<const std::byte> bytes) override;
   // Writes the remaining bytes and the trailer, and syncs. False: a system call failed.

@@ -45,8 +45,8 @@ class SnapshotKeeper {
   void Start(std::int64_t position);
   // Kills a child that is still writing. Idempotent.
   void Stop();
-  // Ends a snapshot in progress, and waits until the next one can be taken. `interrupt` must make a
-  // gate return that is blocking.
+  // Ends a snapshot in progress, and waits until the next one can be taken. If one of the Gates is
+  // blocking, `interrupt` must make it return.
   void Abandon(const std::function<void()>& interrupt);
 
   // Forks a child that writes `state` at `position`. kUnavailable: another snapshot is in progress.
@@ -75,7 +75,7 @@ class SnapshotKeeper {
   std::atomic<std::int64_t> position_{0};
   mutable std::mutex mutex_;
   std::condition_variable changed_;
-  bool busy_ = false;  // a snapshot is in progress
+  bool busy_ = false;
   // Reset to 0 when the child is reaped, because its process id may then be reused.
   pid_t child_ = 0;
   std::int64_t child_position_ = 0;

@@ -82,7 +82,7 @@ class StateMachineDriver final : public StateMachine {
   [[nodiscard]] std::int64_t applied_position() const {
     return applied_position_.load(std::memory_order_acquire);
   }
-  // Includes the entry that is being applied, whose first events a full ring publishes early.
+  // Includes the entry that is being applied, because a full ring publishes its first events early.
   [[nodiscard]] std::int64_t begun_position() const {
     return std::max(begun_position_.load(), applied_position());
   }
@@ -100,7 +100,6 @@ class StateMachineDriver final : public StateMachine {
   }
   // The rules number in force: see protocol/rules.h.
   [[nodiscard]] std::uint32_t rules() const { return rules_.load(std::memory_order_acquire); }
-  // How full the state machine's pools are.
   [[nodiscard]] PoolFills pools() const;
   // The last applied batch that this process has appended; 0: none yet.
   [[nodiscard]] std::uint64_t own_batch_applied() const {

@@ -1,5 +1,4 @@
-// Queries the status of a cluster's nodes, for the nodes themselves and for the subcommands of
-// `lockstep cluster`.
+// Queries the status of a cluster's nodes, for the nodes themselves and for `lockstep cluster`.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +21,7 @@ struct ClusterArguments {
 struct SurveyedNode {
   MemberAddresses addresses;
   std::optional<NodeStatus> status;
-  std::optional<NodeStatus> public_part{};  // instead of the status, if the node does not trust us
+  std::optional<NodeStatus> public_part{};  // set if the node withholds its full status
   std::string json;
   std::string trouble;               // why there is no status
   std::int64_t clock_offset_ns = 0;  // remote minus local clock, ± half a round trip
@@ -33,8 +32,8 @@ struct SurveyedNode {
 // Whether this node's `rest` address is certain to be its own HTTP port.
 [[nodiscard]] bool IsReachedDirectly(const ExchangeConfig& config);
 
-// Sends the members' token if `addresses` has it. If that gets only the public part, asks again with
-// the key of SetStatusKey, or else with the key in LOCKSTEP_API_KEY.
+// Sends the members' token if `addresses` has it. If the node shows only its public status, asks
+// again with the key from SetStatusKey, or else with the key in LOCKSTEP_API_KEY.
 [[nodiscard]] SurveyedNode QueryNode(const MemberAddresses& addresses);
 // Call this before any thread queries a node.
 void SetStatusKey(const Credentials& key);

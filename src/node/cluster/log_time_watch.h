@@ -1,6 +1,6 @@
-// Warns operators when log time and the system clock diverge: with a line on stderr at the start
-// and the end, and with a metric. After a step of the system clock, DATA/clock records how the
-// process's clock is converging, so that the next run can resume from there.
+// Warns operators while log time and the system clock diverge: sets a metric, and writes to stderr
+// when that begins and ends. After a step of the system clock, DATA/clock records how the process's
+// clock is converging, so that the next run can resume from there.
 //
 // Threads: one thread calls Watch; any thread may read the metric.
 #pragma once

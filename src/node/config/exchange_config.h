@@ -55,7 +55,7 @@ struct AuthConfig {
   std::string secret;  // the file that the service and the gateways share
   // Applies to the embedded service. If false, only operators can create users.
   bool registration_is_open = true;
-  bool store_is_in_log = false;   // the embedded service's; otherwise it is a file
+  bool store_is_in_log = false;   // false: the embedded service keeps its store in a file
   std::uint32_t store_mib = 256;  // the limit for each service's records in the log
   // If the service is unreachable for this long, its keys are rejected.
   std::int64_t max_age_ns = 24 * std::int64_t{3'600'000'000'000};
@@ -77,9 +77,9 @@ struct TimelineConfig {
   std::optional<bool> closes_markets;
   // Whether a copy of the data directory counts as a rollback.
   bool detects_copies = false;
-  // Whether a start of all nodes skips the ids and addresses that a lost tail may have used.
+  // Whether starting all nodes skips ids and deposit addresses that lost entries may have used.
   bool guards_starts = false;
-  // How long such a start keeps the markets closed for a silent Coordinator or second site.
+  // Max time that such a start keeps the markets closed, waiting for Coordinator and second site.
   std::int64_t witness_wait_ns = 30 * kNsPerSecond;
 };
 
@@ -125,7 +125,7 @@ struct ExchangeConfig {
   bool begin_anew = false;
   // Whether a majority of members with empty logs may bootstrap the cluster.
   bool founds = false;
-  // Members that may be absent or unsure in the vote on a skip.
+  // Members that may be absent or unsure when the cluster votes on skipping an entry (skip_vote.h).
   std::vector<std::int32_t> skip_without{};
   bool has_mtu = false;  // aeron.mtu is configured; otherwise see network_path.h
   std::int64_t tick_interval_ns = 50'000'000;
@@ -144,7 +144,7 @@ struct ExchangeConfig {
   TrustedProxies trusted_proxies;        // proxies that may forward the client's address
   AllowedOrigins allowed_origins;        // origins whose pages may use the HTTP port
   InternalAddresses internal_addresses;  // who may read metrics and the status without a key
-  bool requires_signed_routes = false;   // of operators' signed requests
+  bool requires_signed_routes = false;   // an operator's signature must cover method and path
   SecondOperatorRule second_operator;
   std::string trusted_ca;  // file of trusted CA certificates; empty: the system's
   // The number of event loops for each of HTTP, market streams, the binary protocol and FIX.
@@ -159,7 +159,7 @@ struct ExchangeConfig {
 
   // How long history retains closed orders, fills and trades; 0: forever.
   std::int64_t history_keep_seconds = 0;
-  // The event stream: how much log stays for its readers, and how many replays may serve them.
+  // The event stream: how much log is kept for its readers, and the max number of replays for them.
   std::int64_t event_keep_bytes = 0;
   std::size_t event_replays = 2;
   JournalOptions journal;  // the process sets directory and clock

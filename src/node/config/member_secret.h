@@ -1,7 +1,7 @@
 // The secret with which a cluster's members recognise each other over HTTP.
 //
-// It derives from [auth] secret if that is set, otherwise from the master key of the API keys, which
-// is the same on every node (docs/operate/operations.md).
+// It derives from [auth] secret if that is set, otherwise from the master key of the API keys,
+// which is the same on every node (docs/operate/operations.md).
 #pragma once
 
 #include <string>
@@ -18,11 +18,11 @@ namespace lockstep {
 // Returns the errors of MasterKey::LoadShared.
 [[nodiscard]] Result<MasterKey> MemberSecret(const ExchangeConfig& config);
 
-// Sent in place of an API key, this lets a member read another's whole status, and nothing else. It
-// has no timestamp, so that members with wrong clocks still see each other.
-// Empty if the secret cannot be loaded.
+// A member sends this token in place of an API key to read another member's full status; it grants
+// nothing else. It has no timestamp, so that members with wrong clocks still see each other. Empty
+// if the secret cannot be loaded.
 [[nodiscard]] std::string StatusToken(const ExchangeConfig& config);
-// That token, and during a rotation of the secret the other one.
+// StatusToken and, while the secret is being rotated, the token of the other secret.
 [[nodiscard]] std::vector<std::string> AcceptedStatusTokens(const ExchangeConfig& config);
 
 }  // namespace lockstep

@@ -16,7 +16,7 @@ namespace lockstep {
 // this machine knows them. An unknown route counts as standard Ethernet.
 [[nodiscard]] std::size_t MtuOfPaths(const ExchangeConfig& config);
 
-// The size that this node uses: the configured size, else the size of its log, else MtuOfPaths.
+// The MTU that this node uses: the setting, else the MTU of its existing log, else MtuOfPaths.
 [[nodiscard]] std::size_t ChooseMtu(const ExchangeConfig& config);
 
 // An unknown route counts as unprotected.

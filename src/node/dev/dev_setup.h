@@ -38,7 +38,7 @@ class DevSetup {
   DevSetup(const ExchangeConfig& config, const AccountNumbers& accounts, IngressRing& queries,
            EnsureKeys ensure_keys);
 
-  // Whether the accounts are final.
+  // Whether it is decided which accounts belong to `--dev`.
   [[nodiscard]] bool is_settled() const { return is_settled_; }
   // Call until is_settled; it does not block on the engine. If `ensure_keys` fails,
   // returns that error and settles with the accounts known so far.

@@ -28,8 +28,7 @@ using AccountNumbers = std::set<std::uint64_t>;
 inline constexpr const char* kDevKeysFile = "dev-keys.json";
 inline constexpr const char* kVisitorKeyFile = "visitor-key.json";
 
-// The accounts that `--dev` uses. `with_feeds` adds 901 to 903, which can be the price feeds of a
-// perpetual contract.
+// `with_feeds` adds the accounts 901 to 903, which can be a perpetual contract's price feeds.
 [[nodiscard]] AccountNumbers DevAccounts(bool with_feeds);
 
 // Passes the commands to `submit` in order and returns their number, or kUnavailable if `submit`

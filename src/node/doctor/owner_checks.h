@@ -12,8 +12,8 @@
 
 namespace lockstep {
 
-// Compares this node's ledger and audit log with the Auth service's owners. The node may be running.
-// Returns nothing if there is no Auth service.
+// Compares this node's ledger and audit log with the Auth service's owners. The node may be
+// running. Returns nothing if there is no Auth service.
 [[nodiscard]] std::vector<MachineCheck> CheckAccountOwners(const ExchangeConfig& config);
 
 }  // namespace lockstep

@@ -10,8 +10,8 @@
 
 namespace lockstep {
 
-// The node's own log, then the standby's log if the node was promoted.
-// `driver` and `sequencer` must outlive them.
+// The node's own log and, if the node was promoted, the log that it had as a standby. `driver` and
+// `sequencer` must outlive the result.
 [[nodiscard]] std::vector<RetainedLog> RetainedLogsOf(const ExchangeConfig& config,
                                                       const StateMachineDriver& driver,
                                                       const Sequencer& sequencer);

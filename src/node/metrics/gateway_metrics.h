@@ -22,8 +22,8 @@ class CustomerShares;
 void AddCustomerMetrics(Metrics& metrics, CustomerShares& shares);
 // lockstep_binance_…: the counterparts of the binary gateway's lockstep_gateway_… metrics.
 void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters);
-// lockstep_order_…: order latency from gateway to engine and back. `gateway` is "http", "sbe" or "fix",
-// and `latencies` has one element per loop.
+// lockstep_order_…: order latency from gateway to engine and back. `gateway` is "http", "sbe" or
+// "fix", and `latencies` has one element per loop.
 void AddOrderMetrics(Metrics& metrics, const char* gateway,
                      const std::vector<const OrderLatencies*>& latencies);
 // lockstep_admin_… and lockstep_audit_….
@@ -31,9 +31,8 @@ void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const Au
 void AddPaymentMetrics(Metrics& metrics, const PaymentAges& ages);
 void AddCeilingMetrics(Metrics& metrics, const CeilingWatch& watch);
 
-// lockstep_cluster_…: the leader as this node knows it, and how the gateways handled requests while
-// this node was not the leader. All sources must outlive `metrics`. A standalone exchange has none
-// of these metrics.
+// lockstep_cluster_…, not for a standalone exchange: the leader as this node knows it, and how the
+// gateways handled requests while this node did not lead. All sources must outlive `metrics`.
 struct ClusterMetricsSources {
   const ClusterMembership& cluster;
   const Clock& clock;

@@ -27,9 +27,9 @@ inline constexpr std::int64_t kFenceCheckValidNs = 5 * kNsPerSecond;
 
 struct Fence {
   std::string cluster_id{};  // of the old cluster
-  // The old cluster's log began before this position. No successor's log does.
+  // The old cluster's log base is below this position, and that of every later cluster is not.
   std::int64_t position = 0;
-  std::string standby{};               // its `rest` address
+  std::string standby{};               // the promoted standby's `rest` address
   std::vector<std::string> members{};  // the old members' peer addresses
 };
 
@@ -43,20 +43,20 @@ struct Fence {
 
 // A request or a response.
 struct FenceMessage {
-  std::string nonce{};                 // the response repeats the request's
-  std::optional<Fence> fence{};        // stops the sender's cluster; in a response, it is durable
-  std::optional<Fence> predecessor{};  // stops the cluster that the sender's has replaced
+  std::string nonce{};                 // a response repeats the request's nonce
+  std::optional<Fence> fence{};        // stops the old cluster; a response has it once it is stored
+  std::optional<Fence> predecessor{};  // stops the cluster that the sender's cluster replaced
   std::int64_t log_base = 0;           // of the sender
   std::string standby{};               // the standby that is asked for a lease
   std::int64_t lease_seconds = 0;      // requested or granted
-  // A member with a lease offers a token, and waives the lease when a request returns that token.
+  // A member that needs a lease offers a token. A request that returns the token waives that need.
   std::string waiver_token{};
   bool is_waived = false;
   // Only a fenced leader reports these: its term, and the position of the last entry.
   std::int64_t final_term = -1;
   std::int64_t final_position = -1;
-  // A member's payments wait for this position. Only a standby responds, with its last synced entry
-  // (0: its digest is not verified), and with the backup store that its promotion would fence.
+  // In a request, the position that a member's payments wait for. Only a standby fills in the rest:
+  // its last synced entry (0: digest not verified), and the store that its promotion would fence.
   std::int64_t wanted_position = 0;
   std::int64_t synced_position = -1;
   std::int64_t synced_time_ns = 0;
@@ -77,8 +77,8 @@ class FenceChannel {
   [[nodiscard]] std::optional<FenceMessage> UnsealRequest(std::string_view body) const;
   [[nodiscard]] std::string SealResponse(const FenceMessage& response) const;
 
-  // Sets the nonce. kInvalidArgument: a server responded that has another secret or no such route.
-  // kUnavailable: none responded. The channel must outlive the call.
+  // Sets the request's nonce. kInvalidArgument: the server has another secret, or no such route.
+  // kUnavailable: no server responded. The channel must outlive the call.
   void Send(HttpClient& client, const std::string& address, FenceMessage request, Done done) const;
   // Sends to all addresses at once, and blocks for at most kFenceTimeout.
   [[nodiscard]] std::vector<Result<FenceMessage>> SendToAll(

@@ -1,7 +1,7 @@
 // A node's part in keeping a cluster and its promoted standby from both taking orders.
 //
-// - A member asks the standby's address and the other members for a fence, and the standby for a
-//   lease. It stores a fence, passes it on, and closes its IngressGate.
+// - A member polls the standby's address and the other members for a fence, and asks the standby
+//   for a lease. If it gets a fence, it stores it, passes it on, and closes its IngressGate.
 // - A standby grants leases, and reports the end of its log.
 // - A member of the promoted cluster keeps delivering the fence to the old members.
 //
@@ -41,7 +41,8 @@ class FenceKeeper final : public HttpHandler {
                                                                   IngressGate& gate);
   ~FenceKeeper() override;
 
-  // A standby calls this before it serves. `copy_end` gets the position that a member waits for.
+  // A standby calls this before it serves. `copy_end` receives the position that a member waits
+  // for, and returns the standby's last durable entry.
   void SetCopy(std::function<CopyEnd(std::int64_t)> copy_end) { copy_end_ = std::move(copy_end); }
 
   // Serves kFencePath. Blocks on disk I/O only when it stores something new.
@@ -57,7 +58,7 @@ class FenceKeeper final : public HttpHandler {
     Kind kind;
     std::string address;
     std::int64_t sent_ns = 0;   // of the last request
-    std::int64_t asked_ns = 0;  // when the newest request that has ended was sent
+    std::int64_t asked_ns = 0;  // send time of the newest finished request
     bool responds = false;
     bool is_fenced = false;
     bool has_predecessor = false;

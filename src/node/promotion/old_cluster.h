@@ -1,4 +1,4 @@
-// The cluster that a stopped standby has followed, as `lockstep cluster promote` deals with it.
+// Lets `lockstep cluster promote` fence the cluster that the standby followed, and fetch its log.
 // Threads: not thread-safe. All calls block.
 #pragma once
 
@@ -19,7 +19,6 @@ namespace lockstep {
 
 struct ExchangeConfig;
 
-// The peer addresses of all members.
 [[nodiscard]] std::vector<std::string> PeerAddressesOf(const ExchangeConfig& config);
 
 class OldCluster {
@@ -47,7 +46,7 @@ class OldCluster {
  private:
   // Returns the position of the cluster's last entry, or -1 if that is not certain yet.
   std::int64_t SendFence(const Fence& fence);
-  // Succeeds if one of the responding members does.
+  // Succeeds if the fetch from at least one responding member succeeds.
   [[nodiscard]] Status FetchFromAll();
   [[nodiscard]] Status FetchFrom(const std::string& address);
   // Stores and applies the part of the chunk after the standby's log.

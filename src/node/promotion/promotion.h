@@ -5,7 +5,7 @@
 // 3. Fences the old cluster and drains its log, or else waits until its lease has run out.
 // 4. Builds a seed, and installs it atomically in place of the standby's data.
 //
-// A repeat continues an interrupted promotion, and returns the record of a finished one.
+// A second run continues an interrupted promotion, or returns the record of a finished one.
 #pragma once
 
 #include <string>
@@ -20,7 +20,7 @@ struct ExchangeConfig;
 struct PromotionOptions {
   // A new or empty directory that receives the seed for other members; empty: there are none.
   std::string seed;
-  // Goes on although the old cluster responds and cannot be fenced or drained, or its digest differs.
+  // Continues even if a responding old cluster cannot be fenced or drained, or its digest differs.
   bool force = false;
   // Fails rather than lose an entry.
   bool is_planned = false;

@@ -32,7 +32,7 @@ struct PromotionRecord {
 // promotion is unfinished, or if there are more members and the settings do not name them.
 [[nodiscard]] Status ApplyPromotion(ExchangeConfig& config);
 
-// Call before a member takes part in elections. Does nothing unless it is a promoted standby.
+// Call before a member takes part in elections. May set `has_grown` on a promoted standby.
 [[nodiscard]] Status NoteGrowth(const ExchangeConfig& config);
 
 }  // namespace lockstep

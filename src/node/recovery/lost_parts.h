@@ -1,5 +1,4 @@
-// What happens when a part of the data directory has been lost: the log, the history or the audit
-// log.
+// What happens when the log, the history or the audit log is missing from the data directory.
 //
 // Silently recreating the missing part would show a market without orders, a market without
 // history, or an empty audit trail. DATA/contents lists which parts existed

@@ -23,8 +23,8 @@
 namespace lockstep {
 
 // Call before opening anything in the data directory. Finishes an interrupted reseed or heal, and
-// does a heal or a rollback that is due. Returns kUnavailable if SIGTERM or SIGINT arrives first, and
-// kAlreadyExists if another process uses the directory.
+// does a heal or a rollback that is due. Returns kUnavailable if SIGTERM or SIGINT arrives first,
+// and kAlreadyExists if another process uses the directory.
 [[nodiscard]] Status PrepareNode(const ExchangeConfig& config);
 
 // Only finishes an interrupted reseed or heal.

@@ -47,7 +47,7 @@ class NodeRecovery {
   // kUnavailable if there is a leader or another member is not among `all`.
   [[nodiscard]] Status GiveUp(std::vector<std::int32_t> members, const std::string& new_id,
                               std::span<const NodeStatus> all);
-  // Goes to the next stage if it is due, which may restart the process. Step includes this.
+  // Enters the next stage of AcceptedLoss if due, which may restart the process. Step calls this.
   void AdvanceAcceptedLoss(std::span<const NodeStatus> others);
   // Notes a loss that another member has found, in case this node wins the election.
   void LearnLoss(std::span<const NodeStatus> others) const;
@@ -61,7 +61,7 @@ class NodeRecovery {
   [[nodiscard]] AcceptedLoss accepted_loss() const;
   [[nodiscard]] bool IsBestLogCopied(const AcceptedLoss& loss,
                                      std::span<const NodeStatus> others) const;
-  // Returns what the loss rule waits for, or "". `best` is the end of the most complete log.
+  // Returns what this node must wait for (loss_rule.h), or "". `best` ends the most complete log.
   [[nodiscard]] std::string AnnounceLoss(const LastEntry& best, std::span<const NodeStatus> others);
   void RestartToGuard(AcceptedLoss::Stage stage);
   void ReportError(const Status& status);
@@ -75,7 +75,7 @@ class NodeRecovery {
   ClusterIdentity identity_;
   mutable std::mutex mutex_;  // guards loss_
   AcceptedLoss loss_;
-  bool is_doubt_reported_ = false;  // the doubt has been reported
+  bool is_doubt_reported_ = false;
   bool was_admitted_ = false;
   std::string last_error_;
 };

@@ -1,5 +1,5 @@
-// Keeps a process's loss note on disk until the log has its timeline, and reports that timeline to
-// operators.
+// Keeps the note that entries may be lost (recovery/replay/loss_file.h) on disk until the log has
+// begun a timeline for that loss, and reports the timeline to operators.
 //
 // Threads: Open and Watch run on the main thread, all other methods on any thread.
 #pragma once
@@ -29,9 +29,10 @@ class NodeTimeline {
                const StateMachineDriver& driver, std::int64_t started_ns,
                std::function<bool(std::span<const std::byte> command)> submit);
 
-  // Reads the note of a seed or an earlier run. kCorruption, kIoError.
+  // Reads the note that a seed or an earlier process has left. kCorruption, kIoError.
   [[nodiscard]] Status Open();
-  // Returns once the note is durable. An open note of an operator's act keeps its cause. kIoError.
+  // Returns once the note is durable. If a pending note stems from an operator's action, such as a
+  // promotion or a restore, its cause is kept. kIoError.
   [[nodiscard]] Status NoteLoss(LossNote loss);
   // Call a few times a second.
   void Watch();
@@ -47,7 +48,7 @@ class NodeTimeline {
   TimelineKeeper keeper_;
   std::mutex mutex_;  // guards the file and has_file_
   bool has_file_ = false;
-  std::uint64_t reported_ = 0;  // the unreconciled timeline that the process's log names
+  std::uint64_t reported_ = 0;  // the unreconciled timeline that operators were last warned of
 };
 
 }  // namespace lockstep

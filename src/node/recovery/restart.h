@@ -6,8 +6,8 @@
 
 namespace lockstep {
 
-// Returns only on failure, which is reported on stderr. No thread, lock or socket survives, but
-// the addresses of known names do. Any thread may call this.
+// Returns only on failure, which is reported on stderr. No thread, lock or socket survives, but the
+// cache of resolved host names does. Any thread may call this.
 void RestartProcess();
 
 // For a node whose history has stopped after a disk error. The next start replays the log into it.

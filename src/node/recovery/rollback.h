@@ -1,7 +1,8 @@
-// Takes one member back with its whole cluster, for `cluster restore` and `cluster recover`.
+// One member's part in rolling its whole cluster back, for `cluster restore` and `cluster recover`.
 //
-// A guarded seed replaces the log. Each member builds its own, and all are equal. A member without
-// it has another log base, so the two never form a cluster.
+// Each member replaces its log with a seed whose state is *guarded* against the lost entries
+// (recovery/replay/lost_tail.h). The members build equal seeds independently. A member without the
+// seed has another log base, so it never forms a cluster with those that have it.
 // Threads: the one that holds the data directory's lock.
 #pragma once
 
@@ -27,18 +28,18 @@ struct AcceptedLoss {
   enum class Stage : std::uint8_t {
     kNone = 0,
     // After `cluster recover --accept-loss`:
-    kCopying = 1,    // the members copy the best log, and accept no commands
-    kGuarding = 2,   // all have that log: the next start guards the state
+    kCopying = 1,    // the members copy the most complete log, and accept no commands
+    kGuarding = 2,   // all members have that log: the next start guards the state
     kRejoining = 3,  // until this member follows a leader again
     // After `cluster restore`:
     kRestored = 4,        // until this member has caught up with a surviving log
-    kGuardingBackup = 5,  // no log has survived: the next start guards the state, if it needs that
+    kGuardingBackup = 5,  // no log has survived: the next start guards the state if necessary
     // Until this member follows a leader. Entries are lost only if a majority is in doubt:
     kReusedSeed = 6,  // a cluster may have run from this seed before
     kBegunAnew = 7,   // --begin-anew has set the remains of the log aside
     kCopiedBack = 8,  // the data directory is a copy
-    // Until this member follows a leader. It has copied a cluster of one and has never acknowledged an
-    // entry, so it needs to hear only from the member that it copied:
+    // Until this member follows a leader. It has copied a one-member cluster and has never
+    // acknowledged an entry, so it needs to hear only from the member that it copied:
     kJoining = 9,
   };
 
@@ -47,14 +48,14 @@ struct AcceptedLoss {
   [[nodiscard]] Status Write(const std::string& data_directory) const;
 
   Stage stage = Stage::kNone;
-  LastEntry end{};  // of the best log, or of the backup
+  LastEntry end{};  // of the most complete log, or of the backup
   std::vector<std::int32_t> given_up{};
 };
 
 // Call at a start. Puts the log in doubt if the data directory is a copy.
 [[nodiscard]] Status DoubtIfCopied(const ExchangeConfig& config);
 
-// Call at a start. Guards the state, all or nothing, if it is due.
+// Call at a start. In the stages kGuarding and kGuardingBackup, guards the state atomically.
 [[nodiscard]] Status GuardAcceptedLoss(const ExchangeConfig& config);
 
 }  // namespace lockstep

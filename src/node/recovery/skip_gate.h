@@ -1,4 +1,4 @@
-// Casts this node's vote on a skip, and holds the node until the members agree
+// Casts this node's vote on skipping a log entry, and makes the node wait until the members agree
 // (sequencer/members/skip_vote.h).
 //
 // Threads: any.

@@ -1,5 +1,5 @@
-// Files that one run leaves for the next, which reveal a rollback that no command has announced.
-// Record a loss before renewing its mark, so that a crash in between finds the loss again.
+// Marker files from which the next start detects a rollback that no operator's command announced.
+// Record a loss before renewing its marker, so that a crash in between finds the loss again.
 //
 // Threads: the one that holds the data directory's lock.
 #pragma once
@@ -15,7 +15,8 @@ namespace lockstep {
 // Creates a new file each time, so that an older copy is noticed even if it is written in place.
 [[nodiscard]] Status MarkAsOriginal(const std::string& data_directory);
 
-// DATA/unsynced names the page cache that holds acknowledged entries of a standalone exchange.
+// DATA/unsynced exists while a standalone exchange may have acknowledged entries that are not on
+// disk. It holds a MountId: if the mount has changed since, those entries may be lost.
 [[nodiscard]] bool HasLostUnsyncedEntries(const std::string& data_directory);
 [[nodiscard]] Status MarkAsUnsynced(const std::string& data_directory);
 // Syncs the journal and removes the mark, if there is one.

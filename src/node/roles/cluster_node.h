@@ -79,7 +79,7 @@ class ClusterNode final : public ClusterControl {
   void AwaitCatchUp(std::int64_t give_up_ns);
   // Whether this node, which has been admitted, may go on with an election: see CanvassHold.
   [[nodiscard]] bool MayCanvass(std::int64_t recorded_position);
-  // See NodeRecovery::LearnLoss. Watch and MayTakePart include this.
+  // See NodeRecovery::LearnLoss. Watch and MayTakePart call this.
   void LearnLoss() const { recovery_.LearnLoss(Peers()); }
   // Why this node may not join yet. Empty if it may, or before the first check.
   [[nodiscard]] std::string WaitsFor() const;
@@ -125,7 +125,6 @@ class ClusterNode final : public ClusterControl {
   // The members of this node's cluster that have responded recently.
   [[nodiscard]] std::vector<NodeStatus> Peers() const;
   void ExitIfForeign() const;
-  // The status of this node and its peers, as JSON.
   [[nodiscard]] std::string ClusterViewJson() const;
   [[nodiscard]] Status RequireLeader() const;
   [[nodiscard]] Newcomer AsNewcomer() const;
@@ -152,7 +151,7 @@ class ClusterNode final : public ClusterControl {
   std::atomic<std::int64_t> led_ns_;  // when this node last knew a leader
   std::atomic<bool> wants_restart_{false};
   std::atomic<std::int64_t> clock_offset_ns_{0};  // offset from the majority's clocks
-  bool is_clock_reported_ = false;                // a wrong clock has been reported
+  bool is_clock_reported_ = false;                // set once operators are warned of a wrong clock
   std::int64_t log_base_ = 0;
   std::int64_t recorded_at_start_ = 0;
   Verdict last_verdict_ = Verdict::kAgrees;

@@ -42,12 +42,12 @@ class LogPurger {
 
   const Parts parts_;
   std::atomic<std::int64_t> requested_{0};
-  // What the readers of events need, as of this snapshot.
+  // Event readers need the log from kept_from_, as computed for the snapshot at kept_for_snapshot_.
   std::int64_t kept_from_ = 0;
   std::int64_t kept_for_snapshot_ = -1;
   std::int64_t purged_for_ = 0;  // log position of the last purge
   std::int64_t forgotten_before_ = 0;
-  std::int64_t unheld_ns_ = parts_.clock.MonotonicNs();  // when no copy last held the log
+  std::int64_t unheld_ns_ = parts_.clock.MonotonicNs();  // when backups last allowed a purge
 };
 
 }  // namespace lockstep

@@ -35,7 +35,7 @@
 namespace lockstep {
 
 struct RoleOptions {
-  std::uint16_t node = 1;  // the id in commands and replies; 0 means none
+  std::uint16_t node = 1;  // the id in commands and responses; 0 means none
   std::size_t batch_limit_bytes = limits::kMaxBatchBytes;
   std::int64_t replayed_up_to = -1;  // see state_machine_driver.h
   SequencerThreadOptions sequencer_thread{};
@@ -107,7 +107,7 @@ class NodeRole {
   // Loads the newest snapshot, and replays the log or begins to.
   [[nodiscard]] virtual Status Recover() = 0;
   [[nodiscard]] virtual Status OnEngineStarted() { return Status::Ok(); }
-  // Called often while the replay of old entries is due, which may need an election first.
+  // Called repeatedly until the old entries are replayed, which may need an election first.
   virtual void WhileReplaying() {}
   // Waits for the entries that other nodes have. `give_up_ns` is a monotonic time.
   virtual void AwaitCatchUp(std::int64_t /*give_up_ns*/) {}
@@ -119,7 +119,7 @@ class NodeRole {
 
   // Called a few times a second. May exit or restart the process.
   virtual void Watch() = 0;
-  // Whether the log may be given the accounts of the Auth service's users.
+  // Whether this node may log the commands that open accounts for the Auth service's users.
   [[nodiscard]] virtual bool MayOpenAccounts() const { return true; }
   [[nodiscard]] virtual bool WantsRestart() const { return false; }
   // For /healthz: what delays the start, and what is wrong after it. Empty: nothing.
@@ -138,8 +138,8 @@ class NodeRole {
 
   [[nodiscard]] const Parts& parts() const { return *parts_; }
   [[nodiscard]] Status RefuseStandbyData() const;
-  // Skips the events that history has, except for those of the last `republish_bytes` of the log,
-  // which gateways need for resends.
+  // Recovers without publishing the events that history already has. Those of the last
+  // `republish_bytes` of the log are still published, because gateways need them for resends.
   [[nodiscard]] Status RecoverLog(Sequencer& sequencer, std::int64_t republish_bytes) const;
 
   ExchangeConfig config_;

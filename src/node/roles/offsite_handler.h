@@ -1,9 +1,9 @@
 // A member's routes for the off-site position. Both are signed, and need ADMIN or a member's key.
 //
 //   POST /cluster/v1/offsite/store   store, position, time: the backup reports its last entry. The
-//                                    response, {"wanted":POSITION}, waits for a demand for up to
-//                                    half a second. It is -1 if the settings do not name the store
-//   POST /cluster/v1/offsite/waiver  audited: waives the wait on this member
+//                                    response, {"wanted":POSITION}, waits up to half a second for a
+//                                    payment to need more. -1: the settings do not name this store
+//   POST /cluster/v1/offsite/waiver  audited: this member's payments skip the off-site wait
 //
 // Lifetime: destroy it after the loop and the audit log have stopped.
 // Threads: the trading loop.
@@ -51,7 +51,7 @@ class OffsiteHandler final : public HttpHandler {
   const MemberKeys member_keys_{parts_.config};
   const LayeredKeyStore keys_{member_keys_, parts_.keys};
   AuditedActions actions_;
-  std::shared_ptr<HttpResponder> backup_;  // its request, while it waits
+  std::shared_ptr<HttpResponder> backup_;  // the backup's request, while it waits
   std::uint64_t reports_ = 0;
   std::int64_t wanted_ = 0;
 };

@@ -1,7 +1,7 @@
 // Advances a member's off-site position: asks the standby, takes the backup's reports, and compares
 // both with the member's own log. Also keeps the operator's waiver.
 //
-// Followers ask too, though rarely, so that their waivers end together with the leader's.
+// Followers ask the standby too, though rarely, so that their waivers end when the leader's does.
 // Lifetime: stop the gateways' loops before destroying the keeper.
 // Threads: any. The work runs on a thread of its own.
 #pragma once
@@ -42,8 +42,8 @@ class OffsiteKeeper {
   void AddMetrics(Metrics& metrics) const;
 
   void OnStoreReport(const CopyEnd& end);
-  // Lets all responses pass until a copy has caught up, also after a restart. `done` runs on any
-  // thread. kInvalidArgument: the settings name no second site. kIoError.
+  // Lets responses pass unconfirmed until the second site has caught up, even across restarts.
+  // `done` runs on any thread. kInvalidArgument: the settings name no second site. kIoError.
   void Waive(std::function<void(Status)> done);
 
  private:
@@ -71,7 +71,7 @@ class OffsiteKeeper {
   std::int64_t waived_ns_ = 0;  // log time; the other times are monotonic
   std::int64_t demand_ends_ns_ = 0;
   std::int64_t asked_ns_ = 0;  // when the last request to the standby ended; 0: none has
-  // The oldest demand that the standby has not met, and its time.
+  // The oldest wanted position that the standby has not confirmed, and since when it is wanted.
   std::int64_t awaited_position_ = 0;
   std::int64_t awaited_since_ns_ = 0;
   std::int64_t standby_position_ = 0;

@@ -29,7 +29,7 @@ namespace lockstep {
 struct CoordinatorServerConfig {
   std::string data_directory = "coordinator";
   EtcdLocation etcd = {.prefix = "lockstep/coordinator/"};     // stores the map, if configured
-  LogLocation log = {.service = RecordService::kCoordinator};  // likewise
+  LogLocation log = {.service = RecordService::kCoordinator};  // the alternative to etcd
   HttpPortOptions http = {.address = "127.0.0.1:8060"};
   std::string key_directory;  // holds the operators' keys; empty: the data directory
   AuthConfig auth;            // additional keys from the Auth service

@@ -36,13 +36,13 @@ namespace lockstep {
 
 struct EdgeServerConfig {
   std::string coordinators;   // address:port, or several separated by commas
-  std::string auth_services;  // likewise; empty: no registration or login
+  std::string auth_services;  // in the same format; empty: no registration or login
   HttpPortOptions http = {.address = "127.0.0.1:8000"};
   std::string map_path;  // file for the last map; empty: the map is not saved
   // The number of trading loops, and of stream loops.
   std::size_t gateway_loops =
       std::clamp<std::size_t>(std::thread::hardware_concurrency() / 2, 1, kMaxGatewayLoops);
-  bool shares_market_streams = false;  // an address holds at most half of them
+  bool shares_market_streams = false;  // one address may hold at most half of the market streams
   bool has_whole_responses = false;    // a merged response fails if any cluster does
 };
 

@@ -1,5 +1,4 @@
-// The pool limits of an exchange. Reports pool usage at startup, and writes changed settings to the
-// log.
+// An exchange's pool limits. Reports usage at startup, and writes changed settings to the log.
 //
 // The limits in force are in the log (SetPoolSizes), so that every replica rejects the same
 // commands. The leader writes new limits if its settings differ. In a cluster, it waits until all

@@ -1,5 +1,5 @@
-// Decides who may read metrics and a node's whole status: the internal addresses, the other members,
-// and operators with a reading role.
+// Decides who may read metrics and a node's whole status: the internal addresses, the other
+// members, and operators with a reading role.
 //
 // Lifetime: `keys` and `clock` outlive this object, and this object outlives the web server.
 // Threads: any.
@@ -26,7 +26,7 @@ class InternalAccess final : private HttpHandler {
 
   // For WebServices::is_operator.
   [[nodiscard]] bool IsOperator(const HttpRequest& request) const;
-  // Puts this object in front of the route /cluster. Others then see only a status's public part.
+  // Puts this object in front of the route /cluster, so that outsiders see only the public status.
   void GuardStatus(std::vector<WebRoute>& routes);
 
  private:

@@ -1,6 +1,5 @@
-// The API keys that a node accepts: the keys in its own sealed file and the Auth service's keys,
-// except for keys that an operator has revoked on this node. The service may be embedded, remote or
-// absent.
+// The API keys that a node accepts: those in its own sealed file and the Auth service's, unless an
+// operator has revoked them on this node. The service may be embedded, remote or absent.
 //
 // Lifetime: outlives the gateways; Stop stops its threads.
 // Threads: any thread may call store(); the owner calls the other methods.
@@ -75,7 +74,8 @@ class NodeKeys {
   // operator has opened under an earlier release.
   // Threads: any.
   void ReserveExisting(const std::vector<AccountId>& accounts);
-  // Waits a few seconds at most until an embedded service knows those ids, and the node its keys.
+  // Waits up to a few seconds until an embedded service has reserved those ids, and this node has
+  // the service's keys.
   void AwaitReservations() const;
 
   // Call regularly. While the log's `rules` need a row for every account, passes `submit` the
@@ -110,7 +110,7 @@ class NodeKeys {
   std::optional<MasterKey> feed_secret_;
   std::unique_ptr<AuthHandler> handler_;
   UnopenedAccounts new_accounts_{clock_};
-  std::unique_ptr<AccountReservations> reservations_;  // null like feed_
+  std::unique_ptr<AccountReservations> reservations_;  // null if there are only local keys
   std::atomic<bool> has_reserved_existing_{false};
   std::unique_ptr<KeyFeed> feed_;  // null if there are only local keys
   std::optional<KeyHold> hold_;

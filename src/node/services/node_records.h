@@ -1,7 +1,7 @@
-// Connects the route for the services' records (services/store/record_handler.h) to a node's threads.
+// Connects the route for service records (services/store/record_handler.h) to a node's threads.
 //
 // Lifetime: destroy it after the loop and the engine's thread have stopped.
-// Threads: Serve runs on the engine's thread, a link on any thread but the loop.
+// Threads: Serve runs on the engine thread. Any thread but the loop may call the RecordLink.
 #pragma once
 
 #include <array>
@@ -38,12 +38,12 @@ class NodeRecords {
     std::function<bool()> leads;
   };
 
-  // Adds the route, and returns a link for a service in this process. A node that cannot load the
-  // members' secret has neither.
+  // Adds the route, and returns a RecordLink for a service in this process. If the members' secret
+  // cannot be loaded, adds no route and returns null.
   [[nodiscard]] RecordLink Open(const ExchangeConfig& config, const Host& host,
                                 std::vector<WebRoute>& routes);
 
-  // Returns false if the message of the query ring is not one of this object's.
+  // Returns false if `query`, a message from the query ring, was not written by this object.
   [[nodiscard]] bool Serve(std::span<const std::byte> query, const MatchingEngine& engine);
 
  private:

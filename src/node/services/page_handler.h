@@ -35,7 +35,6 @@ class PageHandler final : public HttpHandler {
   PageHandler(std::span<const PageFile> files, Options options);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
-  // Replaces Options::visitor_key.
   void SetVisitorKey(std::string key) { visitor_key_ = std::move(key); }
 
  private:

@@ -26,7 +26,6 @@ namespace lockstep {
 // Disables core files, because this process's memory holds keys and passwords.
 void ForbidCoreFiles();
 
-// The options of a service's HTTP port.
 struct HttpPortOptions {
   std::string address = {};                   // address:port
   CertificateFiles tls = {};                  // empty: no TLS

@@ -1,5 +1,4 @@
-// The web pages of an exchange, a node, an edge or a Coordinator, with the settings that the
-// browser needs.
+// The web pages of an exchange, node, edge or Coordinator, with the settings that a browser needs.
 #pragma once
 
 #include <memory>

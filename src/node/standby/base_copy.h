@@ -20,7 +20,7 @@
 
 namespace lockstep {
 
-// A standby ignores a member's status after this time.
+// A standby ignores a member's status that is older than this.
 inline constexpr std::int64_t kRemoteStatusNs = 2 * kNsPerSecond;
 // The pause after a failed copy, because each attempt makes a member create a backup.
 inline constexpr std::int64_t kBaseCopyRetryNs = 3 * kNsPerSecond;

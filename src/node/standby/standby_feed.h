@@ -1,7 +1,7 @@
 // The thread that downloads the cluster's log into a standby's sequencer.
 //
-// If the cluster has purged that log, or the standby's history is incomplete, the thread downloads a
-// new base copy while the standby serves its old data. It then restarts the process.
+// If the cluster has purged that log, or the standby's history is incomplete, the thread downloads
+// a new base copy while the standby serves its old data. It then restarts the process.
 // Threads: the owner calls Start; any thread may call the other methods.
 #pragma once
 
@@ -44,7 +44,7 @@ class StandbyFeed {
   // Call after the sequencer's Recover. Returns the errors of MemberCredentials.
   [[nodiscard]] Status Start();
   void BeginStop() { stopping_.store(true); }
-  // Skips the next pause between reads if the log ends before `position`, for which a payment waits.
+  // Skips the next pause between reads if the log ends before `position`, which a payment awaits.
   void Hurry(std::int64_t position);
 
   // The status of each reachable member of the followed cluster.

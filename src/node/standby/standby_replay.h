@@ -1,5 +1,4 @@
-// Brings a state machine to the end of a standby's stored log, and checks the cluster's digests on
-// the way.
+// Replays a standby's stored log into a state machine, and checks the cluster's digests on the way.
 // Threads: not thread-safe.
 #pragma once
 
@@ -22,7 +21,7 @@ struct StandbyProgress {
   std::int64_t committed = 0;          // how far the cluster's log was known to be committed
   std::int64_t loaded_snapshot = 0;    // where the replay began
   std::int64_t verified_position = 0;  // the digest last equalled the cluster's here; 0: unknown
-  // How many digests have differed from the cluster's since then, and the time of the first.
+  // How many digests have differed from the cluster's since `verified_position`, and since when.
   int mismatches = 0;
   std::int64_t mismatch_time_ns = 0;
 };

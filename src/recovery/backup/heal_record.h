@@ -1,5 +1,4 @@
-// A node's self-healing record, DATA/heal.json: whether a heal is due, and when earlier heals
-// began.
+// A node's self-healing record, DATA/heal.json: whether a heal is due, and when past heals began.
 //
 // A heal replaces the node's data with a copy from another node (node/recovery/node_heal.h). The
 // node writes the record before it exits, so the next start resumes after any interruption.

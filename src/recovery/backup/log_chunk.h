@@ -24,7 +24,7 @@ struct LogChunkHeader {
   std::int64_t last_time_ns = 0;
   // How far the source knew the log to be committed.
   std::int64_t committed = 0;
-  // A digest that the source had, at the position of one of the chunk's entries; 0: none.
+  // The source's digest after one of the chunk's entries, and that entry's position; 0: none.
   std::int64_t digest_position = 0;
   std::uint64_t digest = 0;
 };

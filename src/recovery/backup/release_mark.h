@@ -1,5 +1,4 @@
-// Stops programs of release 7efe502 from opening a node's data once they can no longer follow its
-// log.
+// Stops release 7efe502 from opening a node's data once that release can no longer follow its log.
 //
 // That release does not check rules numbers. But it reads DATA/incoming/backup.json at startup, to
 // finish an interrupted reseed, and exits if the manifest names a file outside the folder. Its

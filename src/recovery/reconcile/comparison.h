@@ -1,5 +1,6 @@
-// Compares the facts of clusters. Funds that have left one cluster must have arrived at another,
-// and a symbol must have one owner. A cluster that lacks its half of a crossing books that half.
+// Compares what the clusters report (ClusterFacts). Funds that have left one cluster must have
+// arrived at another, and a symbol must have one owner. A cluster that has lost its side of such a
+// movement gets a repair that books it.
 #pragma once
 
 #include <cstdint>
@@ -30,22 +31,22 @@ struct ClusterComparison {
   std::vector<std::string> differences;
   std::vector<std::string> gaps;    // the differences whose amounts no cluster remembers
   std::set<std::string> differing;  // the clusters on both sides of a difference
-  std::set<std::string> went_back;  // the clusters that lack something
+  std::set<std::string> went_back;  // the clusters that have lost entries
   std::vector<SymbolOwner> owners;
-  // The next steps, for held clusters. Compare again after them, until there are none.
+  // The next repairs, which require held clusters. Apply them and compare again until none is left.
   std::vector<ClusterRepair> repairs;
 };
 
-// kMoving: the clusters were read at different times. Between two clusters of which neither waits,
-// only what both have finished is then compared.
+// kMoving: the clusters were read at different times. For two clusters of which neither awaits
+// reconciliation, only the transfers that both have finished are then compared.
 enum class Motion : std::uint8_t { kStill, kMoving };
 
 // Ignores dealings with clusters that are not given. Cost: n log n in the number of facts.
 [[nodiscard]] ClusterComparison CompareClusters(std::span<const ClusterFacts> clusters,
                                                 Motion motion);
 
-// Whether `later` lacks a transfer that `earlier` knows it to have had. Needs only first pages.
-// Requires that `later` was requested after `earlier` had arrived.
+// Whether `earlier` proves that the cluster of `later` has lost a transfer. The first page of each
+// cluster's facts suffices. `later` must have been requested after `earlier` had arrived.
 [[nodiscard]] bool HasLostTransfers(const ClusterFacts& later, const ClusterFacts& earlier);
 
 // Returns text such as "1.5 USDT".

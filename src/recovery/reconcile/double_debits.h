@@ -1,4 +1,5 @@
-// Finds the lost withdrawals that an operator has perhaps debited by hand, or a connector will.
+// Finds lost withdrawals that a repair would debit twice: an operator may have debited one by hand,
+// or a connector has claimed its id.
 #pragma once
 
 #include <span>

@@ -23,7 +23,8 @@ struct CrossingId {
   friend std::strong_ordering operator<=>(const CrossingId&, const CrossingId&) = default;
 };
 
-// One end of the transfers in one direction between two clusters, or of a symbol's migrations.
+// One cluster's view of the transfers in one direction between two clusters, or of a symbol's
+// migrations. A *crossing* is an amount that has left or arrived with one of them.
 struct ChannelEnd {
   std::uint64_t last = 0;
   std::uint64_t settled = 0;
@@ -50,7 +51,7 @@ class FactIndex {
 
   // Symbol 0 selects the transfers. Adds an empty end if there is none.
   ChannelEnd& End(const FactIndex& peer, std::uint32_t symbol, bool is_sent);
-  // An unknown symbol is AWAY, and has the kind NONE.
+  // For an unknown symbol, returns a fact with the state AWAY and the kind NONE.
   [[nodiscard]] TimelineFact SymbolFact(std::uint32_t symbol) const;
   [[nodiscard]] std::uint64_t HorizonOf(std::uint32_t symbol) const;
 

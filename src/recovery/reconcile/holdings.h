@@ -1,5 +1,5 @@
-// Checks the repaired books against what the custody holds. A paid withdrawal that the custody's
-// record omits shows up here, as funds that the books still count.
+// Checks the repaired books against the custody system's balances, its *holdings*. If its record
+// omits a paid withdrawal, that shows up here as funds that the books still count.
 #pragma once
 
 #include <span>
@@ -10,8 +10,8 @@
 
 namespace lockstep {
 
-// Changes nothing. kInvalidArgument: a holding has an unknown asset or an invalid amount, or a
-// parked withdrawal's asset has none. A record without any holding passes.
+// Changes nothing. kInvalidArgument: a holding has an unknown asset or an invalid amount, or the
+// record has no holding for the asset of a parked withdrawal. A record without holdings passes.
 [[nodiscard]] Status ValidateHoldings(const ClusterFacts& custodian, const CustodyRecord& record);
 
 // Requires valid holdings, and the facts of all clusters after their repairs.

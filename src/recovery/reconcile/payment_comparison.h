@@ -1,4 +1,4 @@
-// Compares the custody cluster's payments with the custody system's record, and books what it lacks.
+// Compares the custody cluster's payments with the custody system's record, and books missing ones.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,8 @@ struct PaymentComparison {
   std::vector<CustodyRecord::Deposit> deposits;  // to credit
   std::vector<CustodyRecord::Deposit> reversals;
   std::vector<CustodyRecord::Deposit> pending;  // in the holdings, but not in the books yet
-  // The withdrawals that a timeline parks, each with its transaction; empty: it was not paid.
+  // The withdrawals that a timeline has *parked*, so that nobody can pay or cancel them. Each id
+  // maps to its transaction, which is empty if the withdrawal was not paid.
   std::map<std::uint64_t, std::string> parked;
   std::vector<TimelineRequest> payouts;
 };
@@ -36,8 +37,8 @@ struct PaymentComparison {
                                                   const ClusterFacts& cluster,
                                                   const PaymentComparison& comparison);
 
-// Books the record's payments, except `payouts` and `reversals`. Requires a held cluster that needs
-// no timeline. Adds the refused deposits to `unrepaired`, and those still uncredited to `pending`.
+// Books the payments, except `payouts` and `reversals`. Requires a held cluster, and
+// `needs_timeline` false. Adds refused deposits to `unrepaired`, and uncredited ones to `pending`.
 [[nodiscard]] Status RepairPayments(const TimelineClient& client, const ClusterFacts& cluster,
                                     PaymentComparison& comparison,
                                     std::vector<std::string>& unrepaired);

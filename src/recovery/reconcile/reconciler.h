@@ -1,4 +1,4 @@
-// Reconciles the money of all clusters: holds them, repairs their differences, and reopens them.
+// Reconciles the money of all clusters: puts them on hold, repairs differences, and reopens them.
 //
 // Every step can be repeated, so after a failure the clusters stay held and a new run continues.
 // Threads: runs on the caller's thread, and blocks in `call`.
@@ -20,7 +20,7 @@
 
 namespace lockstep {
 
-// The custody system's payments since before the loss. Assets are names, and amounts decimals.
+// The custody system's payments since before the loss. Assets are names; amounts are decimals.
 struct CustodyRecord {
   // Paid, or certain to be paid.
   struct Withdrawal {
@@ -40,7 +40,7 @@ struct CustodyRecord {
     std::uint64_t account = 0;  // 0: the owner of the address
     std::int64_t time_ms = 0;   // 0: unknown
     bool is_pending = false;    // it has arrived, and the connector will report it
-    bool is_reversed = false;   // its network has lost it
+    bool is_reversed = false;   // the deposit's network has undone it
   };
 
   std::vector<Withdrawal> withdrawals{};
@@ -74,7 +74,7 @@ struct MoneyReport {
     std::string text;
   };
 
-  std::vector<std::string> waiting;      // the clusters that waited, or had closed markets
+  std::vector<std::string> waiting;      // the clusters that awaited reconciliation
   std::vector<std::string> differences;  // before the repairs
   std::vector<std::string> unrepaired;   // what the operator must book by hand
   std::vector<std::string> unlisted;  // markets that the map lacks, as arguments of `symbol place`
@@ -83,8 +83,8 @@ struct MoneyReport {
 };
 
 // Changes nothing without `apply`. Returns the first error of `call`, or kInvalidArgument for a
-// gap that was not accepted, a possible double debit, holdings below the books, a repair that awaits
-// a second operator, and a repair on a cluster under older rules.
+// gap that was not accepted, a possible double debit, holdings below the books, a repair that
+// awaits a second operator, and a repair on a cluster under older rules.
 [[nodiscard]] Result<MoneyReport> ReconcileMoney(const ClusterCall& call,
                                                  const MoneyOptions& options);
 

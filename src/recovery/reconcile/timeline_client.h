@@ -1,4 +1,4 @@
-// Calls the timeline's routes of the clusters.
+// Calls the clusters' admin routes for timelines.
 //
 // Lifetime: `call` must outlive the client.
 #pragma once
@@ -29,7 +29,7 @@ class TimelineClient {
   [[nodiscard]] Result<std::vector<TimelineFact>> Receipts(const std::string& cluster,
                                                            std::string_view list,
                                                            std::span<const std::string> ids) const;
-  // Sends a step on the timeline of these facts. kInvalidArgument if their rules are too old.
+  // Sends a step for the cluster's current timeline. kInvalidArgument: its rules are too old.
   [[nodiscard]] AdminStatus Send(const ClusterFacts& cluster, const TimelineRequest& step,
                                  std::int64_t* result = nullptr) const;
   [[nodiscard]] AdminResult<std::string> Call(const std::string& cluster, AdminEndpointId row,

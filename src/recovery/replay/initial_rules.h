@@ -15,8 +15,7 @@
 
 namespace lockstep {
 
-// Returns 0 if unknown, or if the cluster was created by release 7efe502, which had no rules
-// numbers.
+// Returns 0 if unknown, or if release 7efe502, which had no rules numbers, created the cluster.
 [[nodiscard]] std::uint32_t ReadFirstRules(const std::string& data_directory);
 // May fail with kIoError.
 [[nodiscard]] Status WriteFirstRules(const std::string& data_directory, std::uint32_t rules);

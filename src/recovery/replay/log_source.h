@@ -1,5 +1,5 @@
-// The committed entries of a log, wherever they are stored: in a chunk (below), or in a journal or an
-// Aeron recording (stored_log.h).
+// The committed entries of a log, wherever they are stored: in a chunk (below), or in a journal or
+// an Aeron recording (stored_log.h).
 #pragma once
 
 #include <cstddef>

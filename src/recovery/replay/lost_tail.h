@@ -1,6 +1,7 @@
-// Makes a state safe for the custody system and FIX clients, which may know entries that it lacks.
-// docs/recover/standby.md#promote-the-standby has the reason for each change, and the operator's
-// steps.
+// *Guards* a state against lost entries that the custody system and FIX clients may have seen. That
+// suspends withdrawals, parks unclaimed ones, takes back unused deposit addresses, skips payment
+// ids and makes durable sessions reset. engine/timeline/loss_guards.cc gives the reasons, and
+// docs/recover/standby.md#promote-the-standby the operator's steps.
 #pragma once
 
 #include <cstdint>
@@ -16,8 +17,8 @@ namespace lockstep {
 enum class LogTail : std::uint8_t { kMayBeLost, kComplete };
 
 // Prepares a snapshot in a seed or a data directory as the start of a new log. If the tail may be
-// lost, guards its custody and durable sessions, and replaces the file atomically. Equal states stay
-// equal, and a repeat changes nothing. kCorruption, kIoError.
+// lost, guards the state and replaces the file atomically. Equal states stay equal, and a second
+// call changes nothing. kCorruption, kIoError.
 [[nodiscard]] Result<SeedSummary> EndLogAtSnapshot(const std::string& directory,
                                                    std::int64_t position, LogTail tail,
                                                    const EngineLimits& limits);

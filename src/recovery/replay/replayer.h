@@ -22,7 +22,7 @@ namespace lockstep {
 
 class Replayer {
  public:
-  // Gets the state's digest and the cluster's at moment(). The caller decides what a difference means.
+  // Gets the state's and the cluster's digest at moment(), and decides what a difference means.
   using DigestJudge = std::function<void(std::uint64_t own, std::uint64_t recorded)>;
 
   // `state` is at `moment`.

@@ -36,7 +36,7 @@ class SeedBuilder {
   // Errors: see HistoryRecorder::Open.
   [[nodiscard]] Status Open(const std::string& history_directory);
 
-  // Otherwise the new cluster activates the newest rules by itself: see initial_rules.h.
+  // Without this call, the new cluster activates the newest rules by itself: see initial_rules.h.
   void SetFirstRules(std::uint32_t rules) { first_rules_ = rules; }
 
   // Valid until Finish.
@@ -45,7 +45,7 @@ class SeedBuilder {
 
   // Writes the seed into `directory`, which must exist. The new log will begin at `position`,
   // which must not be before the last entry. After an error, discard the directory.
-  // Unless `loss` is kNone, the seed is guarded, and its first leader begins a timeline.
+  // Unless `loss` is kNone, the seed is guarded (lost_tail.h); its first leader begins a timeline.
   // kCorruption: history ends elsewhere. kIoError.
   [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, TimelineCause loss,
                                          std::string origin, const std::string& directory);
@@ -61,8 +61,8 @@ class SeedBuilder {
   std::unique_ptr<OfflineExchange> exchange_;
 };
 
-// Continues a stopped standalone exchange. Recovers its log as a start does, so nothing is lost even
-// after a kill. kNotFound: there is no log. kAlreadyExists: the exchange is running.
+// Continues a stopped standalone exchange. Recovers its log as a start does, so nothing is lost
+// even after a kill. kNotFound: there is no log. kAlreadyExists: the exchange is running.
 // `add_records` may change the recovered engine.
 [[nodiscard]] Result<BackupManifest> SeedFromJournal(
     const std::string& data_directory, const EngineLimits& limits, const std::string& directory,

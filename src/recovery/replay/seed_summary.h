@@ -51,9 +51,9 @@ struct SeedSummary {
 [[nodiscard]] SeedSummary SummaryOf(const EngineState& state);
 // Lines for an operator.
 [[nodiscard]] std::string Describe(const SeedSummary& summary);
-// Logs those lines if anything was guarded.
+// Logs the lines of Describe if anything was guarded.
 void LogGuards(const char* component, const SeedSummary& summary);
-// Writes the members of a JSON object.
+// Writes the summary's fields into an open JSON object.
 void WriteSeedSummary(const SeedSummary& summary, JsonWriter& json);
 
 }  // namespace lockstep

@@ -19,7 +19,7 @@ class StoredLog final : public LogSource {
   [[nodiscard]] static Result<StoredLog> Open(const std::string& directory,
                                               std::int64_t skipped = 0);
 
-  // Reads a recording up to here, whatever its node knew to be committed.
+  // Makes Read go up to this position in a recording, whatever its node knew to be committed.
   void SetCommitted(std::int64_t position) { committed_ = position; }
 
   // The log before this position is gone.

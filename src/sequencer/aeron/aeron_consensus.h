@@ -99,8 +99,7 @@ class AeronConsensus final : public AeronConsensusHost {
   std::atomic<std::int64_t> election_state_{kAeronElectionInit};
   std::atomic<std::uint32_t> rules_{0};
   std::atomic<bool> snapshot_requested_{false};
-  // The fields of log_state. A reader may mix two duty cycles; the result is still some member's
-  // log.
+  // The fields of log_state. A reader that mixes two duty cycles still sees some member's log.
   std::atomic<std::int64_t> log_term_{-1};
   std::atomic<std::int64_t> log_position_{-1};  // -1: not known yet
   std::atomic<std::int64_t> newest_term_{-1};

@@ -18,8 +18,7 @@ struct AeronEchoLoad {
   // The second phase measures throughput: each response triggers the next order.
   std::uint64_t orders = 0;
   std::size_t in_flight = 0;  // max orders awaiting a response
-  // Idle threads yield their core instead of sleeping. This is fastest if each thread has its own
-  // core.
+  // Idle threads yield their core instead of sleeping, which is fastest with a core per thread.
   bool yields = false;
 };
 

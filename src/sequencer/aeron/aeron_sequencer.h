@@ -1,5 +1,4 @@
-// The cluster sequencer: Aeron Cluster in a JVM inside this process. It delivers entries without
-// copying them.
+// The cluster sequencer: Aeron Cluster in an embedded JVM. Entries are delivered without a copy.
 //
 // An entry is committed, and so acknowledged, when a majority has recorded it. Positions are
 // offsets in Aeron's log.
@@ -109,8 +108,8 @@ class AeronSequencer final : public Sequencer {
   // Removes this node's log before `position`, which must not be after older_snapshot_position().
   // kUnavailable: the log is being copied; try again later.
   [[nodiscard]] Status PurgeLog(std::int64_t position);
-  // Removes the records of snapshots before older_snapshot_position(), and with `drops_terms` those
-  // of terms whose log is purged. kUnavailable: the log is being copied; try again later.
+  // Removes the records of snapshots before older_snapshot_position(). With `drops_terms`, also
+  // removes terms whose log is purged. kUnavailable: the log is being copied; try again later.
   [[nodiscard]] Status ForgetOldSnapshots(bool drops_terms);
   // The start of this node's recorded log; -1: unknown. PurgeLog updates it, even with position 0.
   [[nodiscard]] std::int64_t log_start() const { return log_start_.load(); }
@@ -141,12 +140,10 @@ class AeronSequencer final : public Sequencer {
   }
   [[nodiscard]] std::int64_t snapshot_position() const override { return snapshots_.position(); }
 
-  // Leaves the cluster. The followers are notified immediately and elect another leader. Call this
-  // after the sequencer thread has stopped; from then on only the caller may change Leadership.
-  // Idempotent.
+  // Leaves the cluster; the followers are notified at once and elect another leader. Idempotent.
+  // Call this after the sequencer thread has stopped; only the caller may then change Leadership.
   void Leave();
-  // Calls Leave, and waits long enough for the notification to arrive. The process must then exit.
-  // Idempotent.
+  // Calls Leave, and gives the notification time to arrive. Idempotent. The process must then exit.
   void Stop();
 
  private:

@@ -1,6 +1,7 @@
 // A cluster member's snapshots: their files, their schedule and their metrics.
 //
-// A snapshot is either *logged*, and all members stop at its position, or a member's *own*.
+// A *logged* snapshot is ordered by the leader through the log, and all members take it at the same
+// position. A member takes an *own* snapshot by itself.
 // Threads: see the headings.
 #pragma once
 
@@ -73,7 +74,7 @@ class AeronSnapshots {
   std::int64_t pause_began_ns_ = 0;  // 0: no snapshot is pausing the market
   std::atomic<std::int64_t> older_snapshot_{0};
   std::atomic<bool> is_own_requested_{false};
-  std::atomic<bool> is_own_{false};          // the newest snapshot
+  std::atomic<bool> is_own_{false};          // the newest snapshot is an own one
   std::atomic<bool> takes_snapshot_{false};  // the consensus module is taking a snapshot
 };
 

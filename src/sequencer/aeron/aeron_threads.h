@@ -1,8 +1,8 @@
 // Decides when the threads of a cluster member sleep, wakes them, and sets their priorities.
 //
-// Waking a thread takes longer than replicating an entry. So unless the I/O thread has a core of its
-// own, it also runs the sequencer's loop, and the two are one *shared thread*. The loop moves to the
-// I/O thread, not the reverse, because the archive's sessions reject every other thread.
+// Waking a thread takes longer than replicating an entry. So unless the I/O thread has a core of
+// its own, it also runs the sequencer's loop, and the two are one *shared thread*. The loop moves
+// to the I/O thread, not the reverse, because the archive's sessions reject every other thread.
 //
 // Threads: see the headings here and in AeronThreadHost.
 #pragma once
@@ -42,8 +42,8 @@ class AeronThreads final : public AeronThreadHost {
   // Call this at the start of each duty cycle of the consensus module.
   void BeginConsensusCycle();
   [[nodiscard]] bool HasConsensusWork() const;
-  // Call this after each duty cycle, and when one was skipped. The shared thread runs the driver and
-  // the archive here, and returns their work count.
+  // Call this after each duty cycle, and when one was skipped. The shared thread runs the driver
+  // and the archive here, and returns their work count.
   std::size_t EndConsensusCycle(bool has_worked);
   // Tells when the module will next send or expect a heartbeat. Monotonic.
   void SetHeartbeatDue(std::int64_t due_ns) { heartbeat_due_ns_ = due_ns; }

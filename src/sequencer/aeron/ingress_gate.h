@@ -54,10 +54,10 @@ class IngressGate {
 
   // ---- sequencer thread ----
 
-  // False: keep the entry, and ask again.
+  // If this returns false, the caller keeps the entry and asks again later.
   [[nodiscard]] bool Admits(std::span<const std::byte> entry, std::int64_t now_ns);
   void OnAppended(std::span<const std::byte> entry);
-  // `leads`: only this gate can keep the node from appending.
+  // `leads`: the node is the leader and ready to append, unless this gate is closed.
   void OnDutyCycle(bool leads, std::int64_t term);
 
  private:

@@ -35,7 +35,7 @@ class SnapshotSchedule {
     const bool is_due = due_.IsDue(log);
     return is_due && log.now_ns - leads_since_ns_ >= settle_ns_;
   }
-  // All members reach a bound together, so each waits for its turn.
+  // A snapshot falls due on all members at once, so each member waits for its turn.
   [[nodiscard]] bool IsOwnDue(const LogProgress& log) {
     if (!IsDue(log)) {
       due_since_ns_.reset();

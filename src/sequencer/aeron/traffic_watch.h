@@ -12,8 +12,8 @@ namespace lockstep {
 
 class TrafficWatch {
  public:
-  // The two are counted apart: one entry that is applied quickly is no sign of traffic. `now_ns` is
-  // monotonic.
+  // Appends and applies are timed separately, because one entry that is applied soon after its
+  // append is no sign of traffic. `now_ns` is monotonic.
   void OnAppended(std::int64_t now_ns) { OnEntry(last_appended_ns_, now_ns); }
   void OnApplied(std::int64_t now_ns) { OnEntry(last_applied_ns_, now_ns); }
 

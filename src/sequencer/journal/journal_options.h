@@ -25,7 +25,7 @@ struct JournalOptions {
   // Size of new segments: a multiple of 4,096, at least kMinSegmentBytes. A segment is filled with
   // zeros in the background before it is used, so the log takes disk space in steps of this size.
   std::int64_t segment_bytes = std::int64_t{64} << 20;
-  // How much log stays for the readers of the event stream (kept_snapshots.h).
+  // How much log is kept for the readers of the event stream (kept_snapshots.h).
   std::int64_t keep_bytes = 0;
   // Size of the buffer between append and apply, a power of two. It limits how far the engine may
   // fall behind before entries are rejected.

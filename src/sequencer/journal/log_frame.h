@@ -32,7 +32,6 @@ static_assert(sizeof(LogFrameHeader) == 40 && alignof(LogFrameHeader) == 8);
 inline constexpr std::size_t kLogFrameHeaderBytes = sizeof(LogFrameHeader);
 inline constexpr std::size_t kSegmentEndFrameBytes = kLogFrameHeaderBytes + sizeof(std::int64_t);
 
-// Size of a frame with this payload.
 [[nodiscard]] constexpr std::size_t FrameBytes(std::size_t payload_bytes) {
   return kLogFrameHeaderBytes + ((payload_bytes + 7) & ~std::size_t{7});
 }

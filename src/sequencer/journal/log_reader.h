@@ -46,8 +46,8 @@ using FrameVisitor = std::function<void(const FrameView&)>;
 Result<LogEnd> ReadLog(const std::vector<Segment>& segments, std::int64_t start,
                        const FrameVisitor& visit);
 
-// Visits the entries that end after `from` and not after `until`, and reads little else. `from` is 0
-// or the end of a frame, and the log must be committed up to `until`.
+// Visits the entries that end after `from` and not after `until`, and reads little else. `from` is
+// 0 or the end of a frame, and the log must be committed up to `until`.
 // kNotFound: a segment is gone. kCorruption, kIoError.
 Status ReadCommittedEntries(const std::vector<Segment>& segments, std::int64_t from,
                             std::int64_t until, const FrameVisitor& visit);

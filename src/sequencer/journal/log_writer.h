@@ -32,7 +32,7 @@ class LogWriter {
             SegmentAllocator& allocator);
 
   // Continues in `segment` at `position`; everything before it is durable. `unproven`: the log ends
-  // with an entry, so a mark after it is useful.
+  // with an entry, and only a later kCommitMark frame can prove that this entry is durable.
   void Open(Segment segment, std::int64_t position, std::int64_t entry_position, bool unproven);
 
   // `freed`: frames before this position have been applied, so their memory can be reused.
@@ -40,7 +40,7 @@ class LogWriter {
                                                   std::int64_t freed);
   // Returns the number of entries that are now committed.
   std::size_t Commit();
-  // Commits and syncs everything, regardless of the policy, and writes a mark at the end.
+  // Commits and syncs everything, regardless of the policy, and writes a final kCommitMark.
   void Close();
 
   // The duration of each sync to disk, and of each Commit that released entries (write and sync).

@@ -2,8 +2,7 @@
 // been filled with zeros.
 //
 // If the disk is full, it retries every second; after a success, appends are accepted again.
-// Threads: Request, Offer and Take run on the sequencer thread. The allocator works on its own
-// thread.
+// Threads: the sequencer thread calls Request, Offer and Take. The allocator has its own thread.
 #pragma once
 
 #include <atomic>
@@ -37,8 +36,7 @@ class SegmentAllocator {
   // Call this instead of Request if recovery found that the segment already exists.
   void Offer(Segment segment);
 
-  // The requested segment; empty: not ready yet. If the disk is full or has failed, `health` says
-  // so.
+  // The requested segment; empty: not ready yet. `health` reports a full or failed disk.
   std::optional<Segment> Take();
 
  private:

@@ -39,9 +39,8 @@ struct DivergenceFinding {
                                                std::span<const std::vector<DigestAt>> peers,
                                                std::size_t cluster_size);
 
-// Like CompareDigests, but for sums that each node started at a different position, such as
-// history's. Compares their increase since a position that most nodes have, and ignores the other
-// nodes.
+// Like CompareDigests, but for sums that each node started at a different position, as history's
+// are. Compares their increase since a position that most nodes have, ignoring the other nodes.
 [[nodiscard]] DivergenceFinding CompareSums(std::span<const DigestAt> own,
                                             std::span<const std::vector<DigestAt>> peers,
                                             std::size_t cluster_size);

@@ -28,8 +28,8 @@ struct HealResponse {
 [[nodiscard]] HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> others,
                                           std::size_t cluster_size);
 
-// How long a running node reports a fault of its history before it may leave. A status can be two
-// seconds old, so a member may leave that long after the report, and be missed that much later.
+// How long a running node must report a faulty history before it may leave. A status can be two
+// seconds old, so another member may still leave 2 s after the report, and be missed 2 s later.
 inline constexpr std::int64_t kHealNoticeNs = 4 * kNsPerSecond;
 
 // Whether a running node, even the leader, may leave the cluster to replace its history. A majority

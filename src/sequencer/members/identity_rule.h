@@ -1,8 +1,7 @@
 // Which cluster a node belongs to. Members with different cluster ids have different logs, even if
 // their terms and positions agree, so they never count each other.
 //
-// A node has no id until its cluster is founded, or until all members have a version that supports
-// ids.
+// A node has no id until its cluster is founded, or until all members' versions support ids.
 #pragma once
 
 #include <cstddef>

@@ -10,8 +10,8 @@
 // If there is no leader, for example after all nodes were down, every node is needed and may join.
 // A node whose log is in doubt must also pass recovery_rule.h.
 //
-// A cluster of one grows when its member restarts with more members in its settings. Until then it
-// commits alone, so the new members only copy its data, and take part in no election.
+// A one-member cluster grows when its member restarts with more members in its settings. Until then
+// it commits alone, so the new members only copy its data, and take part in no election.
 #pragma once
 
 #include <cstddef>

@@ -1,8 +1,8 @@
 // When a cluster must assume that it has lost acknowledged entries (docs/recover/timelines.md).
 //
-// A majority had each such entry, so one can be missing only if a majority is in doubt. No leader
-// can then be elected without a member in doubt. Those members stay out of elections until all
-// others have noted the loss, so the winner begins a timeline.
+// A majority had each acknowledged entry, so an entry can be lost only if a majority is in doubt.
+// Every election then needs a member in doubt. Such members stay out of elections until all others
+// have noted the loss, so that the winner begins a timeline.
 #pragma once
 
 #include <algorithm>
@@ -19,7 +19,7 @@ namespace lockstep {
   return std::ranges::count(others, ClusterRole::kLeader, &NodeStatus::role) != 0;
 }
 
-// For a node that is in doubt itself. A running leader has every acknowledged entry.
+// The calling node must be in doubt itself. A running leader has every acknowledged entry.
 [[nodiscard]] inline bool MayHaveLostEntries(std::span<const NodeStatus> others,
                                              std::size_t members) {
   const auto in_doubt =
@@ -27,7 +27,7 @@ namespace lockstep {
   return !HasLeader(others) && 1 + static_cast<std::size_t>(in_doubt) > members / 2;
 }
 
-// Returns a member that must still note the loss of all after `position`, or null.
+// Returns a member that has not yet noted that the entries after `position` may be lost, or null.
 [[nodiscard]] inline const NodeStatus* FindUninformed(std::span<const NodeStatus> others,
                                                       std::int64_t position) {
   const auto found = std::ranges::find_if(others, [position](const NodeStatus& one) {

@@ -61,13 +61,13 @@ struct NodeStatus {
   std::int64_t term = -1;
   std::int32_t leader = -1;  // member id; -1: unknown
   bool takes_commands = false;
-  // The node has shown only the members of ToPublicJson.
+  // The node has shown only the fields of ToPublicJson.
   bool is_public_part = false;
   // The node waits until it may take part in elections: see join_gate.h.
   bool is_held = false;
   std::int64_t committed = 0;  // log positions
   std::int64_t applied = 0;
-  std::int64_t applied_ns = 0;      // the log time of that entry; 0: an earlier version
+  std::int64_t applied_ns = 0;      // the log time at `applied`; 0: an earlier version
   std::int64_t snapshot = 0;        // of the newest valid snapshot; 0: none
   std::int64_t older_snapshot = 0;  // of the previous snapshot; the log after it is still needed
   std::int64_t log_start = -1;      // where this node's recorded log begins; -1: not known yet
@@ -93,7 +93,7 @@ struct NodeStatus {
   std::string cluster_id{};              // see identity_rule.h
   std::string waits_for{};               // why the node is held
   std::string history_fault{};           // what the node's history lacks; empty: nothing
-  bool cannot_heal = false;              // it keeps that history until an operator acts
+  bool cannot_heal = false;              // the node keeps its faulty history until an operator acts
   std::vector<DigestAt> history_sums{};  // see history/history_trail.h
   std::int64_t round_trip_ns = 0;        // to the farthest responding member; 0: none responds
   bool is_direct = false;  // no proxy can stand between its `rest` address and its HTTP port

@@ -36,7 +36,7 @@ class PeerWatcher {
 
   // The status of each node that has responded within `max_age_ns`.
   [[nodiscard]] std::vector<NodeStatus> Fresh(std::int64_t max_age_ns) const;
-  // This node's clock minus the clock of each of these nodes.
+  // This node's clock minus the clock of each node that has responded within `max_age_ns`.
   [[nodiscard]] std::vector<std::int64_t> ClockOffsetsNs(std::int64_t max_age_ns) const;
   // The round trip to the farthest of these nodes; 0: there is none.
   [[nodiscard]] std::int64_t LongestRoundTripNs(std::int64_t max_age_ns) const;

@@ -13,9 +13,8 @@
 
 namespace lockstep {
 
-// `own` holds this member's sizes, `peers` the latest status of the others. Empty: not all
-// `members` have reported sizes, or one runs a release that does not support sizes in the log. The
-// sizes must then not change.
+// `own` holds this member's sizes, `peers` the latest status of the others. Empty if a member has
+// not reported sizes, or its release cannot set them in the log; the sizes must then not change.
 [[nodiscard]] std::optional<std::vector<PoolSize>> MinPools(const std::vector<PoolSize>& own,
                                                             std::span<const NodeStatus> peers,
                                                             std::size_t members);

@@ -1,8 +1,8 @@
 // Whether the members agree to skip a log entry.
 //
 // A node with a new `skip_entry` or `halt_at_entry` votes before it executes anything, and never
-// tries that entry. So if all members vote "unexecuted", no client has seen a result, and none will.
-// A majority is not enough, because one node alone can execute and acknowledge an entry.
+// tries that entry. So if all members vote "unexecuted", no client has seen a result, and none
+// will. A majority is not enough, because one node alone can execute and acknowledge an entry.
 #pragma once
 
 #include <cstdint>

@@ -16,10 +16,10 @@ namespace lockstep {
 
 class ExecutedMark {
  public:
-  // Moves the mark from memory to the file, which is created if necessary. kIoError.
+  // From now on the mark lives in the file, not in memory. Creates the file if necessary. kIoError.
   [[nodiscard]] Status Open(const std::string& directory);
   // `mount` must change whenever unsynced writes may be lost. After a change, and in a new file,
-  // the whole log counts as begun.
+  // begun_to() rises to `log_end`, because any entry may have been executed.
   void NoteMount(std::uint64_t mount, std::int64_t log_end);
 
   void Begin(std::int64_t position) {

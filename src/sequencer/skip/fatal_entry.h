@@ -30,14 +30,14 @@ class FatalEntry {
  public:
   static constexpr std::int64_t kNone = -1;
 
-  // Makes the boot id of this process's entries, which names its build.
+  // Makes the boot id for this process's entries. Its lower 32 bits identify the build.
   [[nodiscard]] static std::uint64_t BootId(std::uint64_t started_ns);
 
-  // Starts recording aborts. `skip_entry` is the operator's setting, or kNone.
-  // `halt_at_entry` also replaces its entry with the halting entry. The later position counts.
+  // Starts recording aborts. `skip_entry` and `halt_at_entry` are the operator's settings, or
+  // kNone; the later position wins. `halt_at_entry` also replaces its entry with HaltingEntry().
   [[nodiscard]] Status Watch(const std::string& directory, std::int64_t skip_entry,
                              WarningHandler report, std::int64_t halt_at_entry = kNone);
-  // Also records faults such as SIGSEGV. Not for a process with a JVM, which turns them into aborts.
+  // Also records faults such as SIGSEGV. Not for use with a JVM, which turns them into aborts.
   static void WatchFaults();
 
   // For a standalone exchange. kInvalidArgument: the setting names an entry that has neither

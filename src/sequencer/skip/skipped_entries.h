@@ -1,9 +1,9 @@
 // The log entries that an operator has skipped. Every reader of the log must leave them out,
 // or apply the halting entry in their place.
 //
-// Shape: DATA/skipped-entries has one line per entry: its position and its timestamp. The timestamp
-// spares another entry at the same position, in a log that has lost its end. The word "halt"
-// follows if the halting entry replaces the entry.
+// Shape: DATA/skipped-entries has one line per entry: its position, its timestamp, and the word
+// "halt" if the halting entry replaces it. The timestamp keeps another entry from being skipped
+// when a log has lost its end and reuses the position.
 // Threads: one at a time. The file is replaced atomically, so others may read it meanwhile.
 #pragma once
 

@@ -1,7 +1,7 @@
 // A place in a cluster's event stream.
 //
-// A cursor names a log entry by its position and its time. Both are the same on every replica and in
-// every version. A log that has lost the entry may use the position again, but only at a later time.
+// A cursor names a log entry by its position and time. Both are the same on every replica and in
+// every version. A log that has lost the entry may reuse the position, but only at a later time.
 #pragma once
 
 #include <cstdint>
@@ -18,9 +18,9 @@ struct EventCursor {
 
   LogMoment entry = kStartOfLog;
   std::uint32_t cluster = 0;  // ClusterTag of the cluster that issued it
-  // Unless this is 0, the reader is at this part of the state after `entry`.
+  // Not 0: the reader is downloading the state after `entry`, and has reached this part of it.
   std::uint32_t state_part = 0;
-  // How many events of that part the reader has, or else of the entry. 0 for an entry: all.
+  // How many events of `state_part`, or else of `entry`, the reader has. For an entry, 0 means all.
   std::uint64_t events = 0;
 
   [[nodiscard]] bool IsWithinEntry() const { return state_part == 0 && events != 0; }
@@ -28,7 +28,7 @@ struct EventCursor {
   [[nodiscard]] bool IsAt(const LogMoment& moment) const {
     return entry.position == moment.position && entry.time_ns == moment.time_ns;
   }
-  // The entries whose events the reader does not need.
+  // The reader needs no events of the entries up to this moment.
   [[nodiscard]] LogMoment Passed() const {
     return {.position = entry.position - (IsWithinEntry() ? 1 : 0), .time_ns = entry.time_ns};
   }

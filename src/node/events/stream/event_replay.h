@@ -1,7 +1,7 @@
 // One replay of a log, which serves every reader whose cursor is among its recent entries.
 //
-// Shape: it is opened for one cursor, and applies the log silently up to there. After that it advances
-// only on demand, and keeps the frames of the last entries in a window of bounded size.
+// Shape: it is opened for one cursor, and applies the log silently up to there. After that it
+// advances only on demand, and keeps the frames of the last entries in a window of bounded size.
 // Lifetime: the log must outlive the replay. After an error, discard the replay.
 // Threads: one.
 #pragma once
@@ -29,7 +29,7 @@ class EventReplay {
 
   enum class Finding : std::uint8_t {
     kElsewhere,  // this replay cannot serve the cursor
-    kAhead,      // the replay is on its way there
+    kAhead,      // the replay has not reached the cursor yet
     kFound,
     kForked,    // the log has lost the cursor's entry
     kOtherLog,  // the cursor is newer than this log's entries at its position
@@ -80,7 +80,7 @@ class EventReplay {
   StreamEngine engine_;
   std::int64_t read_from_ = 0;
   bool is_at_end_ = false;
-  const std::byte* memory_ = nullptr;  // the engine's, which moves when its pools grow
+  const std::byte* memory_ = nullptr;  // the engine's memory, which moves when its pools grow
   std::string window_;
   std::vector<Mark> marks_;  // never empty; the window lacks the frames of the first
   // The last part of the state that a reader has asked for; 0: none.

@@ -1,9 +1,9 @@
 // Serves pages of the event stream from a node's own files.
 //
 // All work runs on one background thread, which polls for new entries: the trading threads neither
-// wake it nor wait for it. Readers take turns, a slice of the log at a time. A reader that asks for
-// nothing holds no part of the log, and its replay is freed after a minute. If the replays do not
-// suffice, the readers that are nearest to the end of the log get them.
+// wake it nor wait for it. Readers take turns, a slice of the log at a time. An idle reader does
+// not keep the log from being purged, and its replay is freed after a minute. If there are too few
+// replays, the readers nearest to the end of the log get them.
 // Threads: any.
 #pragma once
 
@@ -41,11 +41,11 @@ struct EventPage {
 class EventService {
  public:
   struct Options {
-    std::vector<RetainedLog> logs;  // the node's own, then any that it continues
+    std::vector<RetainedLog> logs;  // the node's own log, then any earlier log that it continues
     EngineLimits engine_limits;
     std::string cluster;
     std::size_t max_replays = 0;
-    // A log that does not grow for this long is cut off from its cluster. 0: the log may be idle.
+    // If the log does not grow for this long, the node counts as cut off. 0: the log may be idle.
     std::int64_t stall_ns = 0;
     // Whether memory suffices for `wanted` replays, of which `running` exist.
     std::function<bool(std::size_t running, std::size_t wanted)> has_memory;
@@ -73,7 +73,7 @@ class EventService {
   struct Reading {
     Request request;
     std::int64_t received_ns;
-    std::optional<EventCursor> cursor{};  // after the frames so far
+    std::optional<EventCursor> cursor{};  // the place after `frames`
     std::string frames{};
   };
   struct Replay {

@@ -1,8 +1,8 @@
-// Turns an engine's events into those of the stream: names instead of ids, decimals instead of units,
-// and one trade for the reports of its two sides.
+// Turns an engine's events into those of the stream: names instead of ids, decimals instead of
+// units, and one trade for the reports of its two sides.
 //
-// Shape: Begin, then any other calls, then Finish. Only what this class lists reaches a reader, so the
-// services' records and the FIX sessions' notes never do.
+// Shape: Begin, then any other calls, then Finish. Only what this class lists reaches a reader, so
+// the services' records and the FIX sessions' notes never do.
 // Threads: one.
 #pragma once
 
@@ -31,14 +31,14 @@ class EventTranslator {
   // Whether the stream shows this command as an action.
   [[nodiscard]] static bool IsAction(std::span<const std::byte> command);
 
-  // Takes the definitions and migrations from an event of the engine's image.
+  // Learns assets, symbols and migrations from an event of StateMachine::WriteImage.
   void Learn(std::span<const std::byte> event);
 
-  // Appends the following events to `frames`, with the position and the time of `view`.
+  // Later calls append their events to `frames`, with the position and the time of `view`.
   void Begin(const EngineView& view, std::string& frames);
   void Translate(std::span<const std::byte> event);
   void WriteAction(std::span<const std::byte> command, std::string_view result);
-  // Writes all assets and symbols.
+  // Writes the definitions of all assets and symbols.
   void WriteDefinitions();
   // Writes the account and each of its balances that is not 0.
   void WriteFunds(const EngineView::AccountRow& account);

@@ -1,5 +1,5 @@
-// The part of a cluster's committed log that a data directory still has, with the snapshots from which
-// it can be replayed. The node goes on writing and trimming both.
+// The part of a cluster's committed log that a data directory still has, with the snapshots from
+// which it can be replayed. The node goes on writing and trimming both.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// An engine of the stream's own, which gives each log entry's events and its state as SBE frames.
+// A second engine, for the event stream: encodes each entry's events and its state as SBE frames.
 //
 // The frames depend only on the log, and not on the entry at which this engine began to write them.
 // Threads: one.
@@ -25,9 +25,9 @@ class StreamEngine final : private EventSink {
  public:
   explicit StreamEngine(const EngineLimits& engine_limits) : engine_(engine_limits, *this) {}
 
-  // Before Start, load a snapshot and apply entries here. Their events are dropped.
+  // Use this before Start to load a snapshot and apply entries. Their events are dropped.
   [[nodiscard]] MatchingEngine& engine() { return engine_; }
-  // The last entry.
+  // The position and time of the last applied entry.
   [[nodiscard]] LogMoment moment() const;
 
   void Start();
@@ -37,8 +37,8 @@ class StreamEngine final : private EventSink {
 
   // Applies the entry, and appends its events.
   void Apply(const LogMoment& at, std::span<const std::byte> entry, std::string& frames);
-  // Appends one part of the state: the definitions, an account, or the end, after which it returns
-  // false. Parts count from 1.
+  // Appends one part of the state: the definitions, one account, or the end marker. Returns false
+  // for the end marker. Parts count from 1.
   bool WriteStatePart(std::uint32_t part, std::string& frames);
 
  private:

@@ -44,7 +44,7 @@ struct StoreAccess {
   std::string downloads{};
 };
 
-// Touches no store yet. Errors: kInvalidArgument.
+// Does not access the store yet. Errors: kInvalidArgument.
 [[nodiscard]] Result<std::unique_ptr<ObjectStore>> OpenObjectStore(const StoreAccess& access);
 
 // Whether the object is part of the log or of a base backup. Such an object never changes.

@@ -26,7 +26,7 @@ struct S3Message {
   std::string_view body = "";  // never null, or libcurl would read stdin
 };
 
-// Returns the message's headers, with those that sign it.
+// Returns the message's headers plus the signature headers.
 [[nodiscard]] S3Fields SignedS3Headers(const S3Message& message, const S3Settings& settings,
                                        std::int64_t unix_seconds);
 

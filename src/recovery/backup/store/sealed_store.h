@@ -1,7 +1,7 @@
 // Encrypts the log and the base backups before they leave this machine.
 //
-// A store is encrypted from its creation or never: its identity names the newest key. Each object
-// is sealed together with its name, so none can stand in for another.
+// A store is encrypted from its creation or never; store.json names the newest key. Each object is
+// sealed together with its name, so that no object can be swapped for another.
 // Shape of the key file: the key for new objects, and then the earlier keys.
 // Errors of Get: kCorruption for a changed object, kInvalidArgument for a missing or wrong key.
 #pragma once

@@ -20,8 +20,8 @@ struct StoredSegment {
   [[nodiscard]] std::string Key() const;
 };
 
-// A base backup: a snapshot, and history that ends between `snapshot` and `position`. It can restore
-// only moments from `position` on. The default is the empty state, which needs no objects.
+// A base backup: a snapshot, and history that ends between `snapshot` and `position`. It can
+// restore only moments from `position` on. The default is the empty state, which needs no objects.
 struct StoredBase {
   std::int64_t position = 0;
   std::int64_t snapshot = 0;  // 0: the cluster had none

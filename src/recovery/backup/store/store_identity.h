@@ -13,11 +13,10 @@ namespace lockstep {
 [[nodiscard]] Result<std::string> ReadStoreCluster(ObjectStore& store);
 // kInvalidArgument: the store belongs to another cluster.
 Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id);
-// Like CheckStoreCluster, but first creates the store if the location is empty, and records a new
-// key. kInvalidArgument: the location holds something else, or is not encrypted as this process
-// would.
+// Like CheckStoreCluster, but creates the store if the location is empty, and records a rotated
+// key. kInvalidArgument: the location holds other data, or its encryption does not match our keys.
 Status ClaimStore(ObjectStore& store, const std::string& cluster_id);
-// kInvalidArgument: it is, but not with one of this process's keys.
+// kInvalidArgument: the store is encrypted, but not with one of this process's keys.
 [[nodiscard]] Result<bool> IsStoreEncrypted(ObjectStore& store);
 
 // A promotion fences the store and then lists it. The backup uploads and then looks for the fence,

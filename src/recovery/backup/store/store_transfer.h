@@ -18,7 +18,7 @@
 
 namespace lockstep {
 
-// Files are stored in parts of this size, so that a cut upload repeats little. Part of the format.
+// The format stores files in parts of this size, so that an interrupted upload repeats little.
 inline constexpr std::size_t kStorePartBytes = std::size_t{16} << 20U;
 
 [[nodiscard]] bool IsChunkOfCluster(const LogChunk& chunk, std::string_view cluster_id);

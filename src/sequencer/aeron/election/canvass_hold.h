@@ -4,9 +4,9 @@
 // Why: in this phase a node sends the end of its log to all members. An Aeron leader treats that as
 // an acknowledgement of its own entries, even if the log belongs to another term. But a former
 // leader's log may end with entries that no other node has, and a node that gets no response keeps
-// sending. So a node checks first if it has lost its leadership, or has had no response for a
-// while. This protects a cluster during an upgrade; leaders with RaftRules.java count correctly.
-// So under kRulesOfUncheckedCanvass, a node that cannot read a majority's status goes on.
+// sending. So a node that has lost its leadership, or has had no response for a while, checks
+// first. Only older leaders need this, because RaftRules.java counts correctly. From
+// kRulesOfUncheckedCanvass on, a node that cannot read a majority's status therefore continues.
 //
 // Threads: the sequencer thread.
 #pragma once
@@ -24,8 +24,7 @@ class CanvassHold {
 
   // Call this after each duty cycle of the consensus module.
   void OnDutyCycle(const AeronBlock& block, std::int64_t now_ns);
-  // While true, the module must not run until the other nodes' status allows this node to take
-  // part.
+  // While true, the module must not run until the others' status allows this node to take part.
   [[nodiscard]] bool must_check() const { return must_check_; }
   // Lets this node take part. If the phase lasts another kPatienceNs, the node must check again.
   void Release(std::int64_t now_ns);

@@ -3,17 +3,17 @@
 // - A leader steps down if no majority follows it, or if its entries are not committed. It then
 //   stays silent so that another member can win, because its own log may be failing to replicate.
 //   The silence must outlast the others' election: with the longest log, it would veto them all.
-// - A leader whose own disk holds up a majority resigns after 1.8 heartbeat time-outs. It has
+// - A leader whose own disk lags behind a majority resigns after 1.8 heartbeat time-outs. It has
 //   committed nothing for longer than its lease, so the followers elect at once.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts. SlownessMemory keeps them high for longer.
-// - If the leader's process has exited, it holds no lease, so the election starts early. A heartbeat
+// - A leader whose process has exited holds no lease, so the election starts early. A heartbeat
 //   must still be half an interval overdue, so that a wrong report cannot end a healthy term.
-// - A follower whose whole log is committed sends fewer heartbeats, because they would be half of an
-//   idle leader's wake-ups. A leader waits that much longer for its followers.
-// - A leader whose commits are far apart sends fewer heartbeats too, and its followers wait that much
-//   longer. Each side judges by the gap between the last two commits. While packets get lost, the
-//   leader sends as many heartbeats as usual.
+// - A follower whose whole log is committed sends fewer heartbeats, because they would be half of
+//   an idle leader's wake-ups. A leader waits that much longer for its followers.
+// - A leader whose commits are far apart sends fewer heartbeats too, and its followers wait that
+//   much longer. Each side judges by the gap between the last two commits. While packets get lost,
+//   the leader sends as many heartbeats as usual.
 //
 // Threads: the sequencer thread.
 // Times are monotonic, and advance only while the node is listening (listening_clock.h).
@@ -32,7 +32,7 @@ class ElectionPacer {
  public:
   // A new leader usually needs a tenth of this time to gain a majority of followers.
   static constexpr std::int64_t kLeaderPatienceNs = 1'500'000'000;
-  // The silence after a term. A winner that no majority has followed stays silent for longer.
+  // How long a leader stays silent after it steps down; longer if no majority ever followed it.
   static constexpr std::int64_t kYieldNs = 700'000'000;
   // A term that lasts this long is a success.
   static constexpr std::int64_t kStableNs = 1'000'000'000;
@@ -81,7 +81,7 @@ class ElectionPacer {
   bool is_slow_start_ = false;
   std::int64_t round_trip_ns_ = 0;
   std::optional<std::int64_t> committed_ns_;   // the last commit of this term
-  std::int64_t commit_gap_ns_ = 0;             // 0 until its second commit
+  std::int64_t commit_gap_ns_ = 0;             // 0 until the term's second commit
   std::int64_t waits_since_ns_ = kNotWaiting;  // as a leader
   std::optional<std::int64_t> lossy_until_ns_;
   std::int64_t yields_until_ns_ = 0;

@@ -1,8 +1,8 @@
 // Raises the heartbeat time-out for a minute after signs that the members' machines are slow.
 //
-// - A late heartbeat raises it to three times the delay. That at most doubles it, so a failover
-//   still takes less than half a second.
-// - One term that ends in silence may be a dead machine. Each further one doubles the time-out.
+// - A late heartbeat raises the time-out to three times the delay, but at most doubles it, so a
+//   failover still takes less than half a second.
+// - One term that ends in silence may mean a dead machine. Each further one doubles the time-out.
 //
 // Threads: the sequencer thread.
 #pragma once

@@ -138,12 +138,11 @@ class AeronNode {
   // Returns a position in the ingress, or one of the constants.
   static std::int64_t Append(std::span<const std::byte> entry);
   static bool RequestSnapshot();
-  // These three construct, record and abandon an OwnSnapshot.java.
+  // These three begin, record and abandon a member's own snapshot (OwnSnapshot.java).
   static void BeginOwnSnapshot();
   [[nodiscard]] static Status RecordOwnSnapshot();
   static void AbandonOwnSnapshot();
-  // Removes the segments of the log that end before `position`. Returns the new start of the log.
-  // Blocks.
+  // Removes the log's segments that end before `position`, and returns the log's new start. Blocks.
   // Threads: any.
   [[nodiscard]] static Result<std::int64_t> Purge(std::int64_t position);
   // Removes the records of snapshots before `position`, and compacts Aeron's lists. Blocks.
@@ -156,8 +155,7 @@ class AeronNode {
   [[nodiscard]] static Result<std::int64_t> CopyLog(const std::string& directory,
                                                     std::int64_t until,
                                                     std::int64_t snapshot_until);
-  // Stops the consensus module and the service. The driver keeps running, so that the other members
-  // are notified.
+  // Stops the consensus module and the service. The driver keeps running to notify the others.
   static void Leave();
   // Call this after Leave. Stops the driver after `linger_ns`.
   static void Stop(std::int64_t linger_ns);

@@ -76,9 +76,8 @@ struct AeronOptions {
   std::size_t log_term_bytes = std::size_t{16} << 20U;
   std::size_t segment_bytes = std::size_t{64} << 20U;
   std::size_t ipc_term_bytes = std::size_t{8} << 20U;
-  // 0: an entry is acknowledged when a majority has recorded it. It survives kill -9 of all nodes,
-  // and the loss of a minority. 1: the nodes also sync it, so it survives a power loss on all
-  // nodes.
+  // 0: an entry is acknowledged when a majority has recorded it, and survives kill -9 of all nodes
+  // or the loss of a minority. 1: they also sync it, so it survives a power loss on all nodes.
   int file_sync_level = 0;
   // The leader requests a snapshot on all nodes when the log has grown by this size since the last
   // one, or has grown at all and this time has passed.

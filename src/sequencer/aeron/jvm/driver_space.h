@@ -10,15 +10,13 @@
 
 namespace lockstep {
 
-// The directory with the media driver's files.
 [[nodiscard]] std::string DriverDirectoryOf(const AeronOptions& options);
 
-// The max total size of these files, in bytes.
+// The max total size of the media driver's files, in bytes.
 [[nodiscard]] std::uint64_t DriverBytesOf(const AeronOptions& options);
 
-// kIoError: the directory's file system has less free space than that. The message names both sizes
-// and the remedy. Files from the node's previous run count as free, because the driver removes
-// them.
+// kIoError: less than DriverBytesOf is free; the message names both sizes and the remedy. Files
+// from the node's previous run count as free, because the driver removes them.
 [[nodiscard]] Status CheckDriverSpace(const AeronOptions& options);
 
 }  // namespace lockstep

@@ -21,13 +21,14 @@ inline constexpr int kNewestTestedJava = 25;
 // kUnavailable: the version is newer than kNewestTestedJava. The message is advice for an operator.
 [[nodiscard]] Status CheckJavaIsTested(const std::string& home);
 
-// The installations below `directory` that are not too old: tested versions from the newest down, then later versions from the oldest up, then unknown versions. Links to other listed directories are omitted.
+// The installations below `directory` that are not too old: tested versions, newest first; then
+// later versions, oldest first; then unknown ones. Links to other listed directories are omitted.
 [[nodiscard]] std::vector<std::string> InstalledJavas(const std::string& directory);
 
-// The directories in which to search for Java, in order. `setting`, from the node's settings, comes
-// first, then the release archive's runtime in the folder `java` beside the program, then JAVA_HOME,
-// then the installed versions. The `java` on the PATH,
-// such as conda's, comes last, unless no installed version is tested. kNotFound: the configured version is too old, or none is installed.
+// Where to search for Java. Returns the first that is present of `setting`, the release's runtime
+// in the folder `java` beside the program, and JAVA_HOME. Otherwise returns the installed versions,
+// then the `java` on the PATH (such as conda's), which comes first if it is closer to a tested
+// version. kNotFound: the configured version is too old, or none is installed.
 [[nodiscard]] Result<std::vector<std::string>> JavaHomes(const std::string& setting);
 
 }  // namespace lockstep

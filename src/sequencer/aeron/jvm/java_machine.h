@@ -23,7 +23,6 @@ struct JavaMachineOptions {
   // The file from WriteClassArchive. If it is missing, or was built for another Java or other jars,
   // startup is merely slower.
   std::string class_archive;
-  // Additional JVM options.
   std::vector<std::string> extra_options;
 };
 

@@ -1,5 +1,4 @@
-// Prepares Aeron's files in a node's data directory before and after Aeron starts. Errors:
-// kIoError.
+// Prepares Aeron's files in a data directory before and after Aeron starts. Errors: kIoError.
 #pragma once
 
 #include <cstddef>

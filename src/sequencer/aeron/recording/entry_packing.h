@@ -18,8 +18,8 @@
 
 namespace lockstep {
 
-// The newest entry format: 0 has no checksum, 1 has one, and 2 also promises a CheckedTime. A program
-// reads all formats up to its newest, so one log may mix formats.
+// The newest entry format: 0 has no checksum, 1 has one, and in 2 the timestamp is also a
+// CheckedTime. A program reads all formats up to its newest, so one log may mix formats.
 inline constexpr std::uint32_t kNewestEntryForm = 2;
 
 // The time with a check byte in place of its lowest one. Aeron stamps an entry after the checksum
@@ -28,7 +28,6 @@ inline constexpr std::uint32_t kNewestEntryForm = 2;
 
 inline constexpr std::size_t kPackedPrefixBytes = 12;
 
-// Whether a logged entry contains a checksum.
 [[nodiscard]] bool HasChecksum(std::span<const std::byte> logged);
 
 // Whether the entry contains an ActivateRules command. Log such an entry in the newest format:

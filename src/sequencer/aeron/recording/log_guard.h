@@ -59,7 +59,7 @@ class LogGuard {
   [[nodiscard]] Result<std::int64_t> NewestVote(std::int64_t last_term);
   [[nodiscard]] Result<LastEntry> FindEnd(const RecordingLog& terms, std::int64_t wall_ns);
   [[nodiscard]] Status Repair(RecordingLog& terms, const LastEntry& end) const;
-  // Returns the first failure that it was ever given.
+  // Records a failed sync, and returns the first failure so far.
   [[nodiscard]] Status Remember(const Status& synced) const;
   [[nodiscard]] Status SyncFile(const std::string& path) const;
   [[nodiscard]] Status SyncTerms() const;
@@ -77,8 +77,7 @@ class LogGuard {
   mutable Status failure_ = Status::Ok();
 };
 
-// The recording of the log in a data directory. kNotFound: there is no log yet. kCorruption,
-// kIoError.
+// kNotFound: the data directory has no log yet. kCorruption, kIoError.
 [[nodiscard]] Result<RecordingExtent> FindLogRecording(const std::string& data_directory);
 
 }  // namespace lockstep

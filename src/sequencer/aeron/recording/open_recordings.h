@@ -18,8 +18,7 @@
 // After a power loss, any page may be missing, and a disk may lose one at any time. The recording
 // then ends at its first gap, and GapSearch reports that frames were lost.
 //
-// Copies of a data directory (backup, reseed) have open recordings too, and are treated the same
-// way.
+// Copies of a data directory (backup, reseed) have open recordings too, and are treated alike.
 #pragma once
 
 #include <cstdint>

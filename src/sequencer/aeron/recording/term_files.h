@@ -2,8 +2,7 @@
 // lists terms and snapshots, and node-state.dat has the newest vote. Neither has a checksum.
 //
 // Positions are Aeron's, without the log's base.
-// Threads: one. While a consensus module runs in the directory, only Read is allowed, and it may
-// fail.
+// Threads: one. While a consensus module runs in the directory, only Read is allowed, and may fail.
 #pragma once
 
 #include <array>
