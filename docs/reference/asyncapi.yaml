@@ -651,7 +651,7 @@ components:
       properties:
         subscriptionId: {type: integer, minimum: 0}
     SessionStatus:
-      description: Each request is signed individually; there is no logon.
+      description: The status of a connection that has not logged on.
       type: object
       additionalProperties: false
       required: [apiKey, authorizedSince, connectedSince, returnRateLimits, serverTime, userDataStream]

@@ -202,7 +202,7 @@ struct Event {
 enum class PageOutcome : std::uint8_t {
   kDone,
   kUnavailable,  // no node has responded in time; call Next again
-  kRefused,      // the key or the cursor is invalid
+  kRefused,      // the key or the cursor is invalid, or the server offers no event stream
   // With the next two, Page::end has a cursor that begins with the whole state. The reader does not
   // move until you pass that cursor to Seek.
   kTooOld,  // no node has the events after the cursor any more

@@ -102,7 +102,7 @@ class KeyStore {
   // key again.
   [[nodiscard]] virtual std::uint64_t generation() const = 0;
 
-  // Whether the Auth service has issued this account id.
+  // Whether the Auth service has issued this account id, or skipped it after a failover or restore.
   [[nodiscard]] virtual bool IsRegistered(AccountId /*account*/) const { return false; }
   // Returns the main account of a sub-account's owner. Any other account is its own main account.
   [[nodiscard]] virtual AccountId MainAccountOf(AccountId account) const { return account; }
