@@ -3,7 +3,7 @@
 openapi: 3.1.0
 info:
   title: Lockstep admin API
-  version: 0.4.0
+  version: 0.5.0
   description: |
     Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. Identical bytes are the same request,
     and execute only once. Each operation has these extensions:

@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info:
   title: Lockstep Auth API
-  version: 0.4.0
+  version: 0.5.0
   description: >-
     Each body is one JSON object. After logging in, send the access token as `Authorization: Bearer`. Times are in ms since 1970,
     and 0 means never.

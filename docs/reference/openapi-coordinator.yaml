@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info:
   title: Lockstep Coordinator API
-  version: 0.4.0
+  version: 0.5.0
   description: >-
     Reads need no key. Changes are signed as in Binance's spot API, require a key with the ADMIN permission, and are written to
     the audit log before they take effect. Trading does not depend on the Coordinator, because nodes and clients keep the last

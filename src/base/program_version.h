@@ -4,6 +4,6 @@
 
 namespace lockstep {
 
-inline constexpr const char* kProgramVersion = "0.4.0";
+inline constexpr const char* kProgramVersion = "0.5.0";
 
 }  // namespace lockstep
