@@ -23,7 +23,7 @@ SESSION_MESSAGES -= {"Challenge", "LogonAck", "SessionReject", "ResendEnd", "Red
 METHODS = {f"{one.method.upper()} {one.path}" if one.path else one.name: f"{'/ws-fapi/v1' if one.path.startswith('/fapi') else '/ws-api/v3'} {one.name}"
            for one in endpoint_table() if one.name}
 STREAM_METHODS = {f"/ws {name}" for name in re.findall(r"method: \{enum: \[(.*)\]", (ROOT / "docs/reference/asyncapi.yaml").read_text())[0].split(", ")}
-FIX_RESPONSES = ("8", "9", "r", "W", "X", "Y", "y")
+FIX_RESPONSES = ("8", "9", "r", "W", "X", "Y", "y", "f")
 FIX_MESSAGES = {(dialect, message.attrib["msgtype"]): f"{dialect} {message.attrib['name']}"
                 for dialect, name in (("FIX", "lockstep-fix44"), ("Binance FIX", "binance-requests"))
                 for message in ElementTree.parse(ROOT / f"schema/fix/{name}.xml").iter("message") if message.attrib["msgtype"] not in FIX_RESPONSES}

@@ -89,6 +89,8 @@ def market_data(run: CaseRunner) -> None:
             with fix_session(run, binance=binance, market=True) as session:
                 session.send("V", [(262, "book"), (263, 1), (264, depth), (267, 2), (269, 0), (269, 1), (146, 1), (55, "BTCUSDT")], {35: "W"}, f", depth {depth}")
                 session.send("x", {320: "all", 559: 4}, {35: "y"})
+                if not binance:
+                    session.send("e", {324: "status", 55: "BTCUSDT", 263: 0}, {35: "f"})
 
 
 ROUNDS = (standard_orders, binance_orders, market_data)

@@ -18,6 +18,8 @@ SYMBOL_CHANGES = {"status": {"status": "TRADING"}, "filters": {"minQty": "0.001"
 def markets(run: CaseRunner) -> None:
     new = next(NEW_IDS)
     symbol = f"N{new}USDT.P"
+    run.call("GET /admin/v1/preview/asset", asset=f"N{new}", scale=8)
+    run.call("GET /admin/v1/preview/symbol", symbol=symbol, **PAIR)
     run.call("POST /admin/v1/asset", asset=f"N{new}", assetId=new, scale=8)
     run.call("POST /admin/v1/symbol", symbol=symbol, symbolId=new, status="HALT", **PAIR)
     run.call("PUT /admin/v1/contract", symbol=symbol, feeds=",".join(map(str, FEEDS)), fundAccountId=new, firstMark=PRICE, tiers="0:50:0.01")
@@ -78,6 +80,7 @@ def custody(run: CaseRunner) -> None:
     run.call("POST /admin/v1/custody/deposit/approve", externalId=small["externalId"])
     run.call("POST /admin/v1/custody/deposit/reverse", **small)
     run.call("DELETE /admin/v1/custody/deposit-address", **address)
+    run.venue.ask("admin", "POST /admin/v1/custody/deposit-address", network=network, address="two")  # for later reads
     run.call("POST /admin/v1/custody/withdrawal-address", **owner, **address)
     paid, released, rejected, cancelled = (run.call("POST /sapi/v1/capital/withdraw/apply", coin="USDT", amount=5, **address)["id"] for _ in range(4))
     for withdrawal in (paid, released):

@@ -47,8 +47,8 @@ def new_user(run: CaseRunner) -> None:
     call("PUT /auth/v1/key", apiKey=spare, label="spare")
     call("DELETE /auth/v1/key", apiKey=call("POST /auth/v1/key/rotation", apiKey=spare)["apiKey"])
     feed = call("POST /auth/v1/key", permissions=["FEED"], password=PASSWORD)["apiKey"]
-    run.call("POST /auth/v1/customer/grant", "operator", name=login["name"], key=feed, permissions="FEED")
-    call("DELETE /auth/v1/key", apiKey=feed)
+    venue.customers["feed"] = {"name": login["name"], "key": feed}
+    run.call("POST /auth/v1/customer/grant", "operator", **venue.customers["feed"], permissions="FEED")
     key = call("POST /auth/v1/key", permissions=["READ", "TRADE", "TRANSFER"], password=PASSWORD)
     venue.keys["user"] = {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}
     public_key = SESSION_KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
@@ -67,6 +67,7 @@ def new_user(run: CaseRunner) -> None:
     run.read("GET /auth/v1/customer", "support", name=login["name"])
     call("DELETE /auth/v1/session")
     moved = f"moved{next(NEW_IDS)}"
+    venue.customers["imported"] = {"name": moved}
     run.call("POST /auth/v1/import", "operator", name="old", users=f"{moved}:{'0' * 32}", codeDays=1)
     run.call("GET /auth/v1/import", "operator", after=moved)
     run.call("POST /auth/v1/import/lift-holds", "operator", name="old", after=moved)
@@ -135,9 +136,9 @@ def map_reads(run: CaseRunner) -> None:
 
     run.measure("GET /coordinator/v1/map/stream", first_event)
     run.read("GET /coordinator/v1/customer", "support", name="sam")
-    run.read("POST /coordinator/v1/customer/reset", "support", accountId=run.venue.ids["user"], what="PASSWORD")
+    run.read("POST /coordinator/v1/customer/grant", "operator", **run.venue.customers["feed"], permissions="FEED")
+    run.read("POST /coordinator/v1/customer/reset", "support", **run.venue.customers["imported"], what="PASSWORD")
     run.read("POST /coordinator/v1/customer/lift-hold", "operator", name="sam")
-    run.read("POST /coordinator/v1/customer/grant", "operator", name="sam", key="none", permissions="FEED")
     for path in ("map", "nodes", "exchangeInfo", "moves", "audit", "operator", "actions"):
         run.read(f"GET /coordinator/v1/{path}")
 

@@ -97,6 +97,7 @@ class SizedVenue(contextlib.ExitStack):
         self.processes: dict[str, Process] = {}
         self.keys: dict[str, dict[str, str]] = {}
         self.clients: dict[tuple[str, str], Rest] = {}
+        self.customers: dict[str, dict[str, str]] = {}  # the parameters with which an operator names each
         self.numbers = itertools.count(1)
         self.next_prices_at = float("inf")
 
