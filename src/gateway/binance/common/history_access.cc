@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "gateway/binance/common/open_response.h"
 #include "gateway/customer_address.h"
 #include "history/api/change_position.h"
 #include "protocol/commands.h"
@@ -159,39 +160,6 @@ CommandOutcome OutcomeFrom(const HistoryView& view, AccountId account, SymbolId 
   return outcome;
 }
 
-// The response to an OpenQuery. Only the loop uses it.
-class OpenResponse {
- public:
-  OpenResponse(const ApiCall& call, std::function<void(JsonWriter&, const OpenPiece&)> write)
-      : reply_(call.reply), write_(std::move(write)), json_(body_, call.microseconds) {
-    json_.BeginArray();
-  }
-
-  void Add(const OpenPiece& piece) {
-    // Growing would copy the whole text in one turn. Reserved pages cost nothing until they are used.
-    constexpr std::size_t kRowBytes = 1'024;
-    constexpr std::size_t kMaxReservedRows = 1U << 20U;
-    if (body_.size() == 1) {
-      const std::size_t rows = piece.orders.size() + piece.lists.size() + piece.max_remaining;
-      body_.reserve(kRowBytes * std::min(rows, kMaxReservedRows));
-    }
-    write_(json_, piece);
-    if (piece.max_remaining == 0) {
-      json_.EndArray();
-      // The history thread may be the last owner of this object, but must not destroy the reply.
-      std::exchange(reply_, nullptr)
-          ->Send(piece.status.ok() ? ApiResponse{.body = std::move(body_)}
-                                   : ErrorResponse(MakeError(ErrorKind::kDisconnected)));
-    }
-  }
-
- private:
-  std::shared_ptr<ApiReply> reply_;
-  std::function<void(JsonWriter&, const OpenPiece&)> write_;
-  std::string body_;
-  JsonWriter json_;
-};
-
 }  // namespace
 
 std::string HistoryAccess::CustomerOf(AccountId account) const {
@@ -241,14 +209,11 @@ void HistoryAccess::ReadPayments(
 void HistoryAccess::RespondWithOpen(const ApiCall& call, const OpenQuery& query,
                                     std::function<void(JsonWriter&, const OpenPiece&)> write) {
   const std::string customer = CustomerOf(call);
-  const auto response = std::make_shared<OpenResponse>(call, std::move(write));
-  const auto on_piece = [this, &trading = trading_, customer, response](OpenPiece piece) {
-    trading.Post([this, customer, response, piece = std::move(piece)] {
-      response->Add(piece);
-      if (piece.max_remaining == 0) {
-        turns_.End(customer);
-      }
-    });
+  const auto response = std::make_shared<OpenResponse>(trading_, call, std::move(write),
+                                                       [this, customer] { turns_.End(customer); });
+  const auto on_piece = [&trading = trading_, response](OpenPiece piece) {
+    trading.Post(
+        [response, piece = std::move(piece)]() mutable { response->Add(std::move(piece)); });
   };
   if (!turns_.Begin(customer, [this, log_position = state_.PositionToRead(), query, on_piece] {
         history_.ReadOpen(log_position, query, on_piece);
