@@ -70,6 +70,7 @@ def binary_session(run: CaseRunner) -> None:
         send("Subscribe, TRADES", "SubscribeAck", symbol=SPOT, kind=1)
         run.measure("Subscribe, DEPTH", lambda: snapshot(2, "DepthUpdate"))
         run.measure("Subscribe, ORDERS", lambda: snapshot(3, "BookSnapshot"))
+        exchange_frames(client, [new_order(SPOT, BUY, 3_000_000)])  # frees the cached snapshots, so that no other case pays for that
         run.measure("Logout", logout)
 
 
