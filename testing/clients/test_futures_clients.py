@@ -31,7 +31,7 @@ COMMANDS = {
     "nautilus": [ROOT / "build/nautilus/bin/python", BOTS / "nautilus_bot.py"],
 }
 SAMPLES_FROM = 1_400  # the second of the hour. A funding rate needs premium samples for half of the hour
-NEEDS = {"go-binance": "Go", "nautilus": "Python 3.12 or newer"}
+NEEDS = {"go-binance": "Go"}
 INSTALLED = [name for name in COMMANDS if name not in NEEDS or COMMANDS[name][0].exists()]
 
 

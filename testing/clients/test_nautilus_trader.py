@@ -19,8 +19,6 @@ NODE = pathlib.Path(__file__).with_name("nautilus_node.py")
 SYMBOL = "BTCUSDT"
 LOGIN = {"name": "trader", "password": "correct horse battery"}
 
-pytestmark = pytest.mark.skipif(not PYTHON.exists(), reason="NautilusTrader needs Python 3.12 or newer, which is not installed")
-
 
 @pytest.fixture
 def exchange():

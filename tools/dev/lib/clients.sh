@@ -5,19 +5,13 @@ source tools/dev/lib/quickfix.sh
 # Python compiles a module when a test first imports it, and must be allowed to cache the bytecode.
 unset PYTHONDONTWRITEBYTECODE
 
-# Distributions build Python with profile-guided optimisation; pyenv and similar tools do not. Prefers the system's if the versions match.
-fastest_python() {
-  local version='import sys, ensurepip; print(sys.version_info[:2])'
-  if [ ! -d build/conda ] && [ "$(/usr/bin/python3 -c "$version" 2>/dev/null)" = "$(python3 -c "$version")" ]; then
-    echo /usr/bin/python3
-  else
-    echo python3
-  fi
-}
+# NautilusTrader and UNICORN's clients have no wheels for a newer Python than this one.
+CLIENT_PYTHON=python$(<.python-version)
 
 install_python_packages() {  # what home python requirements
   local log
   log=install-$(basename "$4" .txt)
+  have "$3" || fail "$1 cannot be installed without $3 on the PATH"
   say "installing $1 from PyPI into $2"
   rm -rf "$2"
   quietly "$log" "$3" -m venv "$2" || fail "$3 cannot create a virtual environment"
@@ -25,7 +19,7 @@ install_python_packages() {  # what home python requirements
 }
 
 provide_python_packages() {  # what home python requirements
-  unless_done "$2/installed" "$4" -- install_python_packages "$@"
+  unless_done "$2/installed" "$4" .python-version -- install_python_packages "$@"
 }
 
 install_node_clients() {
@@ -34,16 +28,6 @@ install_node_clients() {
   mkdir -p build/clients/node
   cp testing/clients/package*.json build/clients/node
   quietly install-node-clients npm --prefix build/clients/node ci --no-audit --no-fund || fail "the clients could not be installed: is npm reachable?"
-}
-
-# NautilusTrader needs a newer Python than Debian 12 ships. Without one, its tests are skipped.
-provide_nautilus() {
-  local python
-  for python in python3 python3.{14,13,12} "${PYENV_ROOT:-$HOME/.pyenv}"/versions/3.1[2-4].*/bin/python; do
-    "$python" -c 'import sys, ensurepip; sys.exit(not (3, 12) <= sys.version_info < (3, 15))' 2>/dev/null || continue
-    provide_python_packages NautilusTrader build/nautilus "$python" testing/clients/requirements-nautilus.txt
-    return
-  done
 }
 
 build_go_bot() {  # go
@@ -58,18 +42,18 @@ provide_go_bot() {
   local go
   go=$(PATH=$PATH:/usr/local/go/bin command -v go) || return 0
   unless_done build/clients/go/installed testing/clients/futures_bots/go* -- build_go_bot "$go" ||
-    say "the go-binance bot could not be built, so its test is skipped: is Go 1.19 or newer, and is its module proxy reachable?"
+    say "the go-binance bot could not be built, so its test is skipped: is Go 1.27 or newer, and is its module proxy reachable?"
 }
 
 provide_test_python() {
-  provide_python_packages "ccxt, python-binance and pytest" build/clients/python "$(fastest_python)" testing/clients/requirements.txt
+  provide_python_packages "ccxt, python-binance and pytest" build/clients/python "$CLIENT_PYTHON" testing/clients/requirements.txt
 }
 
 provide_clients() {  # test-file…
   provide_test_python
-  # freqtrade pins package versions that conflict with the other clients.
-  ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade "$(fastest_python)" testing/clients/requirements-freqtrade.txt
-  ! grep -q nautilus "$@" || provide_nautilus
+  # freqtrade and NautilusTrader pin package versions that conflict with the other clients.
+  ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade "$CLIENT_PYTHON" testing/clients/requirements-freqtrade.txt
+  ! grep -q nautilus "$@" || provide_python_packages NautilusTrader build/nautilus "$CLIENT_PYTHON" testing/clients/requirements-nautilus.txt
   ! grep -q go_binance "$@" || provide_go_bot
   ! grep -q stock_fix "$@" || provide_quickfix_clients
   unless_done build/clients/node/installed testing/clients/package*.json -- install_node_clients
