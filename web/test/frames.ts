@@ -51,7 +51,7 @@ let requests = 0;
 
 async function updateBook(): Promise<void> {
   const startedAt = performance.now();
-  for (let sent = 0; performance.now() - startedAt < SECONDS * 1_000; ) {
+  for (let sent = 0; performance.now() - startedAt < SECONDS * 1_000;) {
     for (; sent < ((performance.now() - startedAt) / 1_000) * CHANGES_PER_SECOND; sent++) {
       sendRequest(requests++);
     }
@@ -76,7 +76,7 @@ const bytes = await page.evaluate(() =>
 const longestFrame = page.evaluate(async (durationMs) => {
   const start = await new Promise(requestAnimationFrame);
   let longest = 0;
-  for (let last = start; last - start < durationMs; ) {
+  for (let last = start; last - start < durationMs;) {
     const now = await new Promise(requestAnimationFrame);
     longest = Math.max(longest, now - last);
     last = now;

@@ -208,7 +208,7 @@ class Drill {
     const identity = { apiKey: demoKey.apiKey, sign: await createSigner(demoKey) };
     const deadline = performance.now() + TIMEOUT_MS;
     const limit = 1_000;
-    for (let orderId = firstOrderId; ; ) {
+    for (let orderId = firstOrderId; ;) {
       let rows: { orderId: string; clientOrderId: string }[];
       try {
         const server = await nodes.findServer();
