@@ -38,7 +38,7 @@ class Field(NamedTuple):
 
 class Member(NamedTuple):
     required: bool
-    group: "Layout"
+    group: Layout
 
 
 Layout = dict[int, Member]

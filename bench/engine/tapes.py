@@ -6,8 +6,6 @@
 x1k, u100k and NASDAQ need ../shared/data. NASDAQ is AMZN on 2012-06-21, from LOBSTER's sample files, which must not be republished.
 """
 
-from __future__ import annotations
-
 import bisect
 import gzip
 import itertools

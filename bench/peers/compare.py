@@ -8,8 +8,6 @@ Prints a table for docs/reference/benchmarks.md. All engines must produce the sa
 Maven, and ../shared/tools/flow for the flat array.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -38,7 +38,7 @@ class Size:
     open_orders: int
     trades: int
 
-    def times(self, factor: int) -> "Size":
+    def times(self, factor: int) -> Size:
         return Size(*(factor * count for count in dataclasses.astuple(self)))
 
 

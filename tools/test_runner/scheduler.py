@@ -55,7 +55,7 @@ class Scheduler:
         self._finished: queue.Queue[Run] = queue.Queue()
         self._left = len(jobs)
 
-    def runs(self) -> Generator[Run | None, None, None]:
+    def runs(self) -> Generator[Run | None]:
         """Yields each run as it finishes, and None after every second in which no run finishes."""
         threading.Thread(target=self._run_all, daemon=True).start()
         try:
