@@ -14,6 +14,7 @@ import quickfix.FieldNotFound;
 import quickfix.FileLogFactory;
 import quickfix.FileStoreFactory;
 import quickfix.Message;
+import quickfix.MessageSessionUtils;
 import quickfix.MessageUtils;
 import quickfix.Session;
 import quickfix.SessionID;
@@ -88,7 +89,7 @@ public final class QuickFixJClient extends ApplicationAdapter {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, US_ASCII));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       Session session = Session.lookupSession(MessageUtils.getSessionID(line));
-      session.send(MessageUtils.parse(session, line));
+      session.send(MessageSessionUtils.parse(session, line));
     }
     initiator.stop();
     System.exit(0);

@@ -9,12 +9,12 @@
     <dependency>
       <groupId>org.quickfixj</groupId>
       <artifactId>quickfixj-core</artifactId>
-      <version>2.3.1</version>
+      <version>3.0.2</version>
     </dependency>
     <dependency>
       <groupId>org.quickfixj</groupId>
-      <artifactId>quickfixj-messages-fix44</artifactId>
-      <version>2.3.1</version>
+      <artifactId>quickfixj-messages-all</artifactId>
+      <version>3.0.2</version>
     </dependency>
   </dependencies>
   <build>
@@ -22,7 +22,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>

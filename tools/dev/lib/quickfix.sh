@@ -49,7 +49,7 @@ provide_quickfixgo_client() {
   go=$(PATH=$PATH:/usr/local/go/bin command -v go) || return 0
   unless_done "$home/installed" testing/clients/quickfix/go/* -- \
     env -C testing/clients/quickfix/go GOTOOLCHAIN=local CGO_ENABLED=0 "$go" build -buildvcs=false -gcflags='all=-N -l -dwarf=false' -o "$home/client" ||
-    say "the quickfixgo client could not be built, so its tests are skipped: is Go 1.23 or newer, and is its module proxy reachable?"
+    say "the quickfixgo client could not be built, so its tests are skipped: is Go 1.27 or newer, and is its module proxy reachable?"
 }
 
 # The tests of a client that cannot be installed are skipped. Conda's compiler cannot link Debian's library.
