@@ -3,6 +3,7 @@
 import re
 import shutil
 import subprocess
+import tomllib
 from pathlib import Path
 
 from documents import ROOT
@@ -37,7 +38,7 @@ def build_go(schema: Schema, folder: Path) -> list[str]:
     next(folder.rglob("SbeMarshalling.go")).parent.rename(folder / "codecs")
     cases = "".join(f"case {template}: return &codecs.{name}{{}}\n" for name, template in SERVER_MESSAGES.items())
     (folder / "dispatch.go").write_text(f'package main\nimport codecs "frames/codecs"\nfunc decoder(id uint16) message {{ switch id {{ {cases} }}; return nil }}')
-    (folder / "go.mod").write_text("module frames\ngo 1.21\n")
+    (folder / "go.mod").write_text("module frames\ngo 1.27\n")
     shutil.copy(SOURCES / "read_frames.go", folder)
     run(folder, "go", "build", "-buildvcs=false", "-gcflags=all=-N -l -dwarf=false", "-o", "read_frames", ".")
     # Go's range checks refuse the zeros with which SBE pads a name, and the records of version 1.
@@ -69,9 +70,10 @@ def build_rust(schema: Schema, folder: Path) -> list[str]:
     (folder / "dispatch.rs").write_text(
         f"use codecs::*;\npub fn decode(frame: &[u8], id: u16, block: u16, version: u16) -> usize {{ match id {{ {cases} _ => 0 }} }}")
     shutil.copy(SOURCES / "read_frames.rs", folder)
-    rustc = ["rustc", "--edition=2021", "--cap-lints=allow"]
-    run(folder, *rustc, "--crate-type=lib", "--crate-name=codecs", next(folder.rglob("lib.rs")))
-    run(folder, *rustc, "--extern=codecs=libcodecs.rlib", "read_frames.rs")
+    rustc = ["rustc", "--cap-lints=allow"]
+    edition = tomllib.loads(next(folder.rglob("Cargo.toml")).read_text())["package"]["edition"]  # sbe-tool chooses the codecs' edition
+    run(folder, *rustc, f"--edition={edition}", "--crate-type=lib", "--crate-name=codecs", next(folder.rglob("lib.rs")))
+    run(folder, *rustc, "--edition=2024", "--extern=codecs=libcodecs.rlib", "read_frames.rs")
     return [str(folder / "read_frames")]
 
 

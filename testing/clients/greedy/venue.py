@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Callable
 from http.client import HTTPException
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from greedy.connections import Call, Connection, Http, Key, Node, Refused
 from greedy.users import Users
@@ -19,7 +19,6 @@ from local_node import addresses, driver_directory, remove_drivers, toml_lines
 from local_processes import LOCKSTEP, ROOT, TIMEOUT_S, Process, fetch, fetch_json, free_ports, wait_until
 from websocket import WebSocketException, WebSocketTimeoutException
 
-Result = TypeVar("Result")
 Settings = dict[str, Any]  # by "section.name"
 
 FAILURES = (Refused, OSError, HTTPException, WebSocketException)
@@ -124,7 +123,7 @@ class Venue:
         self.leadership = wait_until(look, self.tail)
         return self.leadership
 
-    def insist(self, step: Callable[[Node], Result], *excuses: str) -> Result:
+    def insist[Result](self, step: Callable[[Node], Result], *excuses: str) -> Result:
         """Runs the step on the leader. Repeats it after an election, a passing refusal, or a refusal that mentions one of the excuses."""
         deadline = time.monotonic() + TIMEOUT_S
         while True:
