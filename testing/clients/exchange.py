@@ -46,8 +46,10 @@ def write_certificate(directory, name):
 def issue_certificate(path, days, issuer=None, names="IP:127.0.0.1"):
     """Writes `path`.pem and `path`.key, and returns `path`. Each certificate can be an `issuer`."""
     signing = ["-CA", f"{issuer}.pem", "-CAkey", f"{issuer}.key"] if issuer else []
+    usage = "keyUsage=critical,digitalSignature,keyCertSign"  # Python refuses an issuer without this extension
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", str(days), "-subj", f"/CN={path.name}",
-                    "-addext", f"subjectAltName={names}", "-keyout", f"{path}.key", "-out", f"{path}.pem", *signing], check=True, capture_output=True)
+                    "-addext", f"subjectAltName={names}", "-addext", usage, "-keyout", f"{path}.key", "-out", f"{path}.pem", *signing],
+                   check=True, capture_output=True)
     return path
 
 
