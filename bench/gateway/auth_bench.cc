@@ -186,6 +186,7 @@ double LibraryEd25519Ns(const KeyStore& keys, const SignedRequest& request) {
 // Returns nanoseconds per call, parsed from a line like "hmac(sha256)   384670.16k", which gives
 // thousands of bytes per second.
 std::optional<double> OpensslHmacNs() {
+  // NOLINTNEXTLINE(bugprone-command-processor): runs a tool that the user installed
   const std::unique_ptr<FILE, int (*)(FILE*)> pipe(popen(kOpensslCommand, "r"), pclose);
   if (pipe == nullptr) {
     return std::nullopt;
@@ -193,8 +194,12 @@ std::optional<double> OpensslHmacNs() {
   std::array<char, 256> line{};
   std::optional<double> ns;
   while (fgets(line.data(), static_cast<int>(line.size()), pipe.get()) != nullptr) {
-    double thousand_bytes = 0;
-    if (std::sscanf(line.data(), "hmac(sha256) %lfk", &thousand_bytes) == 1 && thousand_bytes > 0) {
+    constexpr std::string_view kRow = "hmac(sha256)";
+    if (!std::string_view(line.data()).starts_with(kRow)) {
+      continue;
+    }
+    const double thousand_bytes = std::strtod(line.data() + kRow.size(), nullptr);
+    if (thousand_bytes > 0) {
       ns = static_cast<double>(kRequestBytes) * 1e6 / thousand_bytes;
     }
   }

@@ -41,6 +41,7 @@ end
 )";
 
 bool IsInstalled(const char* program) {
+  // NOLINTNEXTLINE(bugprone-command-processor): runs a tool that the user installed
   return std::system(fmt::format("command -v {} >/dev/null 2>&1", program).c_str()) == 0;
 }
 
@@ -50,7 +51,7 @@ Status Missing(const char* program, const char* package) {
 }
 
 Result<std::string> RunAndCapture(const std::string& command) {
-  // NOLINTNEXTLINE(cert-env33-c): the benchmark runs tools that the user installed.
+  // NOLINTNEXTLINE(bugprone-command-processor): runs a tool that the user installed
   const std::unique_ptr<FILE, int (*)(FILE*)> pipe(popen(command.c_str(), "r"), pclose);
   if (pipe == nullptr) {
     return Error(StatusCode::kIoError, command + ": " + std::strerror(errno));

@@ -6,7 +6,6 @@
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
-#include <cstdlib>
 #include <iostream>
 #include <latch>
 #include <random>
@@ -30,7 +29,7 @@ int main(int count, char** arguments) {
   options.api_key = arguments[2];
   options.api_secret = arguments[3];
   options.deadline = std::chrono::minutes(1);  // the machine may be busy
-  const long orders = std::atol(arguments[4]);
+  const long orders = std::stol(arguments[4]);
   constexpr int kWindow = 200;
   std::counting_semaphore<kWindow> window(kWindow);
   std::latch responses(orders);

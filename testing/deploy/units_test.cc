@@ -49,7 +49,6 @@ TEST(Units, RestartAfterAnyNumberOfExits) {
 }
 
 TEST(Units, PassSystemdVerification) {
-  // NOLINTNEXTLINE(cert-env33-c): fixed command
   if (std::system("systemd-analyze --version >/dev/null 2>&1") != 0) {
     GTEST_SKIP() << "systemd is not installed here";
   }
@@ -63,10 +62,9 @@ TEST(Units, PassSystemdVerification) {
     text.replace(at, program.size(), "/bin/true");
     std::ofstream(directory.Path(unit.filename().string())) << text;
   }
-  std::FILE* output =  // NOLINTNEXTLINE(cert-env33-c): fixed command
-      popen(fmt::format("systemd-analyze verify --man=no {}/*.service 2>&1", directory.path())
-                .c_str(),
-            "re");
+  std::FILE* output = popen(
+      fmt::format("systemd-analyze verify --man=no {}/*.service 2>&1", directory.path()).c_str(),
+      "re");
   ASSERT_NE(output, nullptr);
   std::string report;
   std::array<char, 4'096> buffer{};

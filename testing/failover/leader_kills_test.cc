@@ -15,7 +15,7 @@ using ClusterKillsTest = ClusterTest;
 TEST_F(ClusterKillsTest, LeaderKilledAgainAndAgain) {
   StartTraders();
   const char* const set = std::getenv("LOCKSTEP_CLUSTER_ROUNDS");
-  const int rounds = set != nullptr ? std::atoi(set) : 2;
+  const int rounds = set != nullptr ? std::stoi(set) : 2;
   for (int round = 0; round < rounds; ++round) {
     SCOPED_TRACE("round " + std::to_string(round));
     KillAndRestartLeader();

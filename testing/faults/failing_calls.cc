@@ -1,9 +1,9 @@
 #include "testing/faults/failing_calls.h"
 
+#include <stdlib.h>
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdlib>
 #include <filesystem>
 #include <system_error>
 

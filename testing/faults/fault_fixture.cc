@@ -1,8 +1,8 @@
 #include "testing/faults/fault_fixture.h"
 
 #include <fmt/format.h>
+#include <signal.h>
 
-#include <csignal>
 #include <filesystem>
 #include <map>
 #include <thread>

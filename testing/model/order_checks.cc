@@ -235,7 +235,7 @@ Reason ModelEngine::CheckNotional(const Symbol& symbol, const OrderRequest& requ
   if (!market) {
     const Wide lock =
         request.side != sbe::Side::BUY ? Multiply(request.quantity, symbol.base_units_per_lot)
-        : RoundsOnce(symbol)           ? symbol.notional.Ceil(request.price, request.quantity)
+        : RoundsOnce(symbol) ? symbol.notional.Ceil(request.price, request.quantity)
                              : Multiply(request.quantity, symbol.notional.Ceil(request.price, 1));
     if (lock > limits::kMaxAmount ||
         symbol.notional.Ceil(request.price, request.quantity) > limits::kMaxAmount) {

@@ -47,7 +47,7 @@ HttpResponse HttpSend(const std::string& address, const std::string& method,
   const std::size_t space = text.find(' ');
   const std::size_t blank = text.find("\r\n\r\n");
   if (space != std::string::npos && blank != std::string::npos) {
-    response.status = std::atoi(text.c_str() + space);
+    response.status = std::stoi(text.substr(space, 4));
     response.body = text.substr(blank + 4);
   }
   return response;

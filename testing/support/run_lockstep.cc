@@ -25,7 +25,7 @@ Finished RunProgram(const std::string& program, const std::vector<std::string>& 
     command += " '" + argument + "'";
   }
   Finished finished;
-  FILE* pipe = popen((command + " 2>&1").c_str(), "r");  // NOLINT(cert-env33-c): ours, no input
+  FILE* pipe = popen((command + " 2>&1").c_str(), "r");
   if (pipe == nullptr) {
     return finished;
   }

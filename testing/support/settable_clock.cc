@@ -12,7 +12,7 @@ std::unique_ptr<SettableClock> SettableClock::Make(const std::string& directory)
   const std::string library = directory + "/machine_clock.so";
   const std::string compile = "cc -shared -fPIC -O2 -o " + library + " " + SourceDirectory() +
                               "/testing/support/machine_clock.c";
-  if (std::system(compile.c_str()) != 0) {  // NOLINT(cert-env33-c): ours, no input
+  if (std::system(compile.c_str()) != 0) {
     return nullptr;
   }
   std::unique_ptr<SettableClock> clock(new SettableClock(directory));

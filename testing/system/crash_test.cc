@@ -71,7 +71,7 @@ std::string Hex(std::uint64_t digest) { return fmt::format("{:016x}", digest); }
 
 int Rounds() {
   const char* set = std::getenv("LOCKSTEP_CRASH_ROUNDS");
-  return set != nullptr ? std::atoi(set) : 10;
+  return set != nullptr ? std::stoi(set) : 10;
 }
 
 // Both traders must record the same quantity for each trade between them.

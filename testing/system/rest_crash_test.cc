@@ -33,7 +33,7 @@ constexpr std::string_view kSymbol = "BTCUSDT";
 
 int Rounds() {
   const char* set = std::getenv("LOCKSTEP_CRASH_ROUNDS");
-  return set != nullptr ? std::atoi(set) : 5;
+  return set != nullptr ? std::stoi(set) : 5;
 }
 
 // Detects new files in a directory.

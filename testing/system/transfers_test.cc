@@ -166,7 +166,7 @@ TEST_F(TransfersTest, BalancesReconcileAtAThousandTransfersASecond) {
   constexpr std::chrono::milliseconds kGap{4};  // between two transfers of a sender
   constexpr std::chrono::seconds kMaxRun{10};
   const char* const set = std::getenv("LOCKSTEP_TRANSFER_SECONDS");
-  std::chrono::seconds left{set == nullptr ? 2 : std::atoi(set)};
+  std::chrono::seconds left{set == nullptr ? 2 : std::stoi(set)};
   std::atomic<std::int64_t> sent_to_b[kAccounts] = {};
   std::atomic<std::uint64_t> count = 0;
   const auto send = [&](int sender, std::chrono::steady_clock::time_point until) {

@@ -87,7 +87,7 @@ class ClusterSlowDiskTest : public ClusterTest {
 };
 
 TEST_F(ClusterSlowDiskTest, SlowFollowerDoesNotStallTrading) {
-  if (std::system("strace -qq -o /dev/null true") != 0) {  // NOLINT(cert-env33-c): ours, no input
+  if (std::system("strace -qq -o /dev/null true") != 0) {
     GTEST_SKIP() << "cannot slow down a disk: strace is missing or not permitted";
   }
   const int follower = Follower(AwaitLeader());
@@ -103,7 +103,7 @@ TEST_F(ClusterSlowDiskTest, SlowFollowerDoesNotStallTrading) {
 // A single thread writes to a node's disk and sends to the other nodes, so a slow disk matters more
 // on the leader.
 TEST_F(ClusterSlowDiskTest, SlowLeaderDoesNotStopTrading) {
-  if (std::system("strace -qq -o /dev/null true") != 0) {  // NOLINT(cert-env33-c): ours, no input
+  if (std::system("strace -qq -o /dev/null true") != 0) {
     GTEST_SKIP() << "cannot slow down a disk: strace is missing or not permitted";
   }
   const int leader = AwaitLeader();

@@ -43,7 +43,7 @@ constexpr std::array<const char*, 2> kSymbols = {"BTCUSDT", "ETHUSDT"};
 
 int NumberFrom(const char* variable, int fallback) {
   const char* const text = std::getenv(variable);
-  return text == nullptr ? fallback : std::atoi(text);
+  return text == nullptr ? fallback : std::stoi(text);
 }
 
 class MarketMigrationTest : public ::testing::Test {

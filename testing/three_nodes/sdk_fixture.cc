@@ -42,7 +42,7 @@ void ClusterSdkTest::StartWithAccounts(LocalClusterOptions options) {
 
 int ClusterSdkTest::Rounds() {
   const char* set = std::getenv("LOCKSTEP_CLUSTER_ROUNDS");
-  return set != nullptr ? std::atoi(set) : 2;
+  return set != nullptr ? std::stoi(set) : 2;
 }
 
 sdk::ClientOptions ClusterSdkTest::OptionsOf(const Credentials& key) const {

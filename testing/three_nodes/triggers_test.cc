@@ -21,7 +21,7 @@ constexpr std::size_t kStops = 400;    // several entries trigger 64 each
 
 int Rounds() {
   const char* set = std::getenv("LOCKSTEP_CLUSTER_ROUNDS");
-  return set != nullptr ? std::atoi(set) : 2;
+  return set != nullptr ? std::stoi(set) : 2;
 }
 
 class TriggersTest : public ClusterTest {

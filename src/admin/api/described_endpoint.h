@@ -37,7 +37,6 @@ struct DescribedEndpoint {
   std::string_view description;
   AdminResponses responses;
   // Omits the parameters of all signed requests, and the `cluster` of AdminScope::kCluster.
-  // An array, because GCC 12 rejects a constant initializer_list of these.
   AdminParameter parameters[16] = {};
 };
 

@@ -47,7 +47,7 @@ Status RunProgram(std::vector<std::string> command) {
 }
 
 Result<std::string> RunShell(const std::string& script) {
-  // NOLINTNEXTLINE(cert-env33-c): callers quote each word, and the operator's --ssh is a command
+  // NOLINTNEXTLINE(bugprone-command-processor): callers quote each word; --ssh is a command
   std::FILE* const child = popen(("exec </dev/null 2>&1; " + script).c_str(), "re");
   if (child == nullptr) {
     return std::unexpected(IoError("sh", "exec", errno));

@@ -113,7 +113,10 @@ class Inspection {
   }
 
   [[nodiscard]] std::span<const ClusterSource> sources() const { return sources_.all(); }
-  [[nodiscard]] PastState& state() const { return *sources().front().state; }
+  [[nodiscard]] PastState& state() const {
+    const ClusterSource& first = sources().front();
+    return *first.state;
+  }
 
  private:
   // Returns the moment to rebuild.

@@ -129,8 +129,11 @@ TEST(WebSocketClientTest, RepliesToPingAndClose) {
 
 TEST(WebSocketClientTest, ClosesOnProtocolViolations) {
   for (const std::string& bytes : std::vector<std::string>{
-           ServerFrame(0x82, "binary"), ServerFrame(0x81, "\xFF"), ServerFrame(0xC1, "compressed"),
-           ServerFrame(0x80, "continues nothing"), std::string("\x81\x81 masked"),
+           ServerFrame(0x82, "binary"),
+           ServerFrame(0x81, "\xFF"),
+           ServerFrame(0xC1, "compressed"),
+           ServerFrame(0x80, "continues nothing"),
+           std::string("\x81\x81 masked"),
            std::string("\x81\x7F\x00\x00\x00\x00\x01\x00\x00\x01", 10),  // 16 MiB and a byte
        }) {
     EXPECT_THAT(Trace(bytes).back(), HasSubstr("violated the WebSocket protocol")) << bytes;

@@ -67,7 +67,7 @@ class WebTlsTest : public WebTest {
     const std::string command = "curl -sS " + options + " --cacert " + tls_.chain +
                                 " https://localhost:" + std::to_string(port()) + "/healthz >" + to +
                                 " 2>&1";
-    const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): curl is under test
+    const int status = std::system(command.c_str());
     std::ifstream file(to);
     output.assign(std::istreambuf_iterator<char>(file), {});
     return WEXITSTATUS(status);

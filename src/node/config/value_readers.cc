@@ -1,12 +1,12 @@
 #include "node/config/value_readers.h"
 
+#include <limits.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <bit>
 #include <charconv>
-#include <climits>
 #include <optional>
 
 #include "base/threads/thread_kind.h"

@@ -72,7 +72,7 @@ TEST(RecoveryRule, OnlyAnOperatorOrFoundingCanSkipAMissingMember) {
 
 TEST(RecoveryRule, AnEarlierVersionIsTrustedWhileItFollowsALeader) {
   std::vector<NodeStatus> others(3);
-  for (std::int32_t member = 1; NodeStatus & other : others) {
+  for (std::int32_t member = 1; NodeStatus& other : others) {
     other.member = member++;
     other.term = 2;
     other.committed = 700;

@@ -3,10 +3,12 @@
 #include <sodium.h>
 
 #include <array>
-#include <cstdio>
+#include <charconv>
 #include <cstring>
 #include <new>
 #include <optional>
+#include <string_view>
+#include <system_error>
 
 #include "base/assert.h"
 #include "services/auth/credentials/foreign_password.h"
@@ -22,6 +24,20 @@ struct HashParts {
   std::array<unsigned char, 32> hash{};
 };
 
+bool TakePrefix(std::string_view& text, std::string_view prefix) {
+  if (!text.starts_with(prefix)) {
+    return false;
+  }
+  text.remove_prefix(prefix.size());
+  return true;
+}
+
+bool TakeNumber(std::string_view& text, unsigned& to) {
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), to);
+  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+  return error == std::errc();
+}
+
 template <std::size_t kSize>
 const char* TakeBase64(const char* text, std::array<unsigned char, kSize>& to) {
   std::size_t size = 0;
@@ -34,13 +50,12 @@ const char* TakeBase64(const char* text, std::array<unsigned char, kSize>& to) {
 
 std::optional<HashParts> Read(const std::string& text) {
   HashParts parts;
-  int salt_at = 0;
-  if (std::sscanf(text.c_str(), "$argon2id$v=19$m=%u,t=%u,p=1$%n", &parts.memory_kib, &parts.passes,
-                  &salt_at) != 2 ||
-      salt_at == 0) {
+  std::string_view rest = text;
+  if (!TakePrefix(rest, "$argon2id$v=19$m=") || !TakeNumber(rest, parts.memory_kib) ||
+      !TakePrefix(rest, ",t=") || !TakeNumber(rest, parts.passes) || !TakePrefix(rest, ",p=1$")) {
     return std::nullopt;
   }
-  const char* const after_salt = TakeBase64(text.c_str() + salt_at, parts.salt);
+  const char* const after_salt = TakeBase64(&text[text.size() - rest.size()], parts.salt);
   if (after_salt == nullptr || *after_salt != '$' ||
       TakeBase64(after_salt + 1, parts.hash) == nullptr) {
     return std::nullopt;
