@@ -6,11 +6,11 @@ channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - gxx_linux-64 =14
+  - gxx_linux-64 =16
   - sysroot_linux-64 =2.28
   - patchelf
   - pkg-config
-  - openjdk =21
+  - openjdk =25
   - cli11 =2.7
   - expat
   - fmt =12.2

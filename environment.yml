@@ -1,4 +1,4 @@
-# What `./dev demo` needs, from conda-forge, for a machine without root or without apt. `./dev` creates this environment by itself.
+# What `./dev demo` needs, from conda-forge, for a machine without root, apt or recent tools. `./dev` creates this environment by itself.
 # Size: about 610 MB to download, 2.4 GB on disk
 name: lockstep
 channels:
@@ -6,20 +6,20 @@ channels:
   - nodefaults
 dependencies:
   # Build tools
-  - cxx-compiler
+  - gxx =16
   - binutils
-  - cmake >=3.25
+  - cmake >=4.4
   - ninja
   - ccache
   - lld
   - make  # GCC links the engine on several cores with it
   - pkg-config
-  - python >=3.12,<3.14  # the pinned clients of the tests have wheels for these
+  - python =3.14  # as in .python-version
   # Java generates the codecs and runs Aeron; Maven downloads their jars.
-  - openjdk >=17,<22
+  - openjdk =25
   - maven
   # The web page
-  - nodejs >=22.12
+  - nodejs >=26
   # Libraries
   - cli11
   - expat

@@ -1,12 +1,13 @@
 # The Java part of the Aeron sequencer. Puts lockstep-aeron.jar (ours) and aeron-all.jar (which
 # `./dev setup` downloads from Maven Central) next to the executables, and locates jni.h. Only
 # cluster nodes load libjvm, at run time.
-find_package(Java 17 REQUIRED COMPONENTS Runtime Development)
+find_package(Java 25 REQUIRED COMPONENTS Runtime Development)
 set(AERON_JAR "${CMAKE_SOURCE_DIR}/build/tools/aeron/aeron-all-1.51.0.jar" CACHE FILEPATH "Path of the aeron-all jar")
 
 file(GLOB aeron_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/sequencer/aeron/java/lockstep/aeron/*.java)
 set(aeron_classes ${CMAKE_BINARY_DIR}/aeron-classes)
 set(aeron_jar ${CMAKE_BINARY_DIR}/lockstep-aeron.jar)
+# The classes also run on Java 17, because the Debian package uses the Java of Debian 12, as installations of earlier releases do.
 add_custom_command(
   OUTPUT ${aeron_jar}
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${aeron_classes}

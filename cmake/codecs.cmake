@@ -1,6 +1,6 @@
 # The C++ codecs, which sbe-tool generates from schema/lockstep.xml. `./dev setup` downloads the two
 # jars from Maven Central.
-find_package(Java 17 REQUIRED COMPONENTS Runtime)
+find_package(Java 25 REQUIRED COMPONENTS Runtime)
 set(SBE_TOOL_JARS "${PROJECT_SOURCE_DIR}/build/tools/*" CACHE STRING "Class path of sbe-tool and agrona")
 
 set(codec_dir ${PROJECT_BINARY_DIR}/codecs)

@@ -7,7 +7,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND LOCKSTEP_ENGINE_FLAGS -fno-tree-pre -fno-tree-slp-vectorize)
   if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
     # Otherwise GCC clears an order's attributes with `rep stos`, which is slow to start.
-    list(APPEND LOCKSTEP_ENGINE_FLAGS -mstore-max=256)
+    list(APPEND LOCKSTEP_ENGINE_FLAGS -mmove-max=256)
   endif()
 endif()
 

@@ -1,12 +1,8 @@
 # Warnings, sanitizers and the compiler cache. Warnings apply only to our own code (generated codecs
 # are system includes).
-# GCC 12 reports many inlined `"literal" + std::string` expressions as out-of-bounds copies.
+# GCC reports inlined copies of strings and vectors as out of bounds.
 # AddressSanitizer shows that these are false positives, so the warnings are disabled.
-set(LOCKSTEP_WRONG_WARNINGS -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  # Clang 19 reports a deprecated call inside libstdc++ 12's stable_sort. GCC checks our own calls.
-  list(APPEND LOCKSTEP_WRONG_WARNINGS -Wno-deprecated-declarations)
-endif()
+set(LOCKSTEP_WRONG_WARNINGS -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds)
 add_library(lockstep_options INTERFACE)
 target_compile_options(lockstep_options INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow ${LOCKSTEP_WRONG_WARNINGS} $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>)
@@ -42,18 +38,19 @@ if(NOT LOCKSTEP_SANITIZE STREQUAL "" AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Cla
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   add_compile_options(-Wno-unknown-warning-option)  # some of these options exist only in GCC
-  # Debian's RapidJSON has an operator that assigns to const members, which clang rejects, and does
-  # arithmetic on null pointers, which the sanitizer reports. Patch both as later RapidJSON versions do.
-  file(COPY ${RAPIDJSON_DIRECTORY}/rapidjson DESTINATION ${CMAKE_BINARY_DIR}/headers PATTERN document.h EXCLUDE PATTERN stack.h EXCLUDE)
-  file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/document.h text)
-  string(REPLACE "{ s = rhs.s; length = rhs.length; }" "= delete;" text "${text}")
-  lockstep_write(${CMAKE_BINARY_DIR}/headers/rapidjson/document.h "${text}")
-  file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/internal/stack.h text)
-  string(REPLACE "RAPIDJSON_UNLIKELY(stackTop_ + sizeof(T) * count > stackEnd_)"
-    "RAPIDJSON_UNLIKELY(static_cast<std::ptrdiff_t>(sizeof(T) * count) > stackEnd_ - stackTop_)" text "${text}")
-  lockstep_write(${CMAKE_BINARY_DIR}/headers/rapidjson/internal/stack.h "${text}")
-  include_directories(BEFORE SYSTEM ${CMAKE_BINARY_DIR}/headers)
 endif()
+
+# Debian's RapidJSON has an operator that assigns to const members, which compilers reject, and does
+# arithmetic on null pointers, which the sanitizer reports. Patch both as later RapidJSON versions do.
+file(COPY ${RAPIDJSON_DIRECTORY}/rapidjson DESTINATION ${CMAKE_BINARY_DIR}/headers PATTERN document.h EXCLUDE PATTERN stack.h EXCLUDE)
+file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/document.h text)
+string(REPLACE "{ s = rhs.s; length = rhs.length; }" "= delete;" text "${text}")
+lockstep_write(${CMAKE_BINARY_DIR}/headers/rapidjson/document.h "${text}")
+file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/internal/stack.h text)
+string(REPLACE "RAPIDJSON_UNLIKELY(stackTop_ + sizeof(T) * count > stackEnd_)"
+  "RAPIDJSON_UNLIKELY(static_cast<std::ptrdiff_t>(sizeof(T) * count) > stackEnd_ - stackTop_)" text "${text}")
+lockstep_write(${CMAKE_BINARY_DIR}/headers/rapidjson/internal/stack.h "${text}")
+include_directories(BEFORE SYSTEM ${CMAKE_BINARY_DIR}/headers)
 
 if(LOCKSTEP_SANITIZE MATCHES "address|fuzzer")
   file(RELATIVE_PATH ignorelist ${CMAKE_BINARY_DIR} ${CMAKE_SOURCE_DIR}/cmake/ubsan_ignorelist.txt)  # relative, for the compiler cache

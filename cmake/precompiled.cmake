@@ -51,7 +51,8 @@ function(lockstep_precompiled_headers target flags)
     string(APPEND text "\n#ifdef SBE_NO_BOUNDS_CHECK\n#include <lockstep_sbe/text_form/codecs.h>\n#endif")
   endif()
   lockstep_write(${source} "${text}\n")
-  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${gtest_includes} -E -P -x c++ ${source}
+  separate_arguments(own_flags UNIX_COMMAND "${CMAKE_CXX_FLAGS}")
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} ${own_flags} -std=c++23 ${gtest_includes} -E -P -x c++ ${source}
     OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
   string(SHA256 sum "${text}${flags}${codecs_sum}")
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${source})

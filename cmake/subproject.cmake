@@ -20,7 +20,7 @@ if(NOT DEFINED SBE_TOOL_JARS)
 endif()
 
 set(LOCKSTEP_UNITY ON)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
+find_package(Python3 3.14 REQUIRED COMPONENTS Interpreter)
 foreach(part write unity codecs engine_library)
   include(${PROJECT_SOURCE_DIR}/cmake/${part}.cmake)
 endforeach()

@@ -41,6 +41,7 @@ jobs:
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/install-tools /usr/local
       - run: ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4
@@ -69,6 +70,7 @@ jobs:
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/install-tools /usr/local
       - run: ./dev package
       - run: ./dev setup operators && python3 testing/deploy/archive_test.py
       - uses: actions/upload-artifact@v4

@@ -4,10 +4,8 @@
     instructions.py [--write] LOCKSTEP_TOOLS [FLOW…]
 
 Fails if a count has grown by more than 5 %. It also fails if a count has fallen by as much, so that --write records the gain.
-The counts hold for GCC 12 and x86-64-v3. `./dev check instructions` runs this; `callgrind_annotate build/tapes/FLOW.profile` shows the functions.
+The counts hold for GCC 16.2 and x86-64-v3. `./dev check instructions` runs this; `callgrind_annotate build/tapes/FLOW.profile` shows the functions.
 """
-
-from __future__ import annotations
 
 import argparse
 import json

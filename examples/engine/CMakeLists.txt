@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(engine_examples LANGUAGES CXX)
 
 # With -DLOCKSTEP_GIT=URL, the library is built from that repository. Otherwise it must be installed.

@@ -1,6 +1,6 @@
 # run.sh configures this project twice. For arm64 it compiles the engine, its tests and play_runs. For
 # x86-64 it links record_runs and play_runs with the engine of the normal build.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(lockstep_arm64 LANGUAGES CXX)
 
 set(LOCKSTEP_BUILD "" CACHE PATH "A finished release build for x86-64: its codecs and libraries")
@@ -9,6 +9,7 @@ set(GOOGLETEST_SOURCES /usr/src/googletest CACHE PATH "The sources of GoogleTest
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 get_filename_component(root ${CMAKE_SOURCE_DIR}/../.. ABSOLUTE)
 include_directories(${root} ${root}/src ${root}/include)
 include_directories(SYSTEM ${LOCKSTEP_BUILD}/codecs)

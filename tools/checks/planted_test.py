@@ -236,9 +236,9 @@ class Tools(Gate):
     def test_format(self):
         shutil.copy(os.path.join(ROOT, ".clang-format"), self.root)
         good = self.write("src/a.cc", "int Sum(int a, int b) { return a + b; }\n")
-        self.passes("clang-format-19", "--dry-run", "-Werror", good)
+        self.passes("clang-format-22", "--dry-run", "-Werror", good)
         bad = self.write("src/b.cc", "int Sum(int a,int b)\n{ return a+b;}\n")
-        self.fires("clang-format-violations", "clang-format-19", "--dry-run", "-Werror", bad)
+        self.fires("clang-format-violations", "clang-format-22", "--dry-run", "-Werror", bad)
 
     def test_shell(self):
         good = self.write("good.sh", '#!/bin/bash\necho "$1"\n')

@@ -33,22 +33,22 @@ import sys
 from common import includes, read, without_comments
 from tidy_units import COMPILE_ERROR, JoinedFile, units_of
 
-TIDY = "clang-tidy-19"
-CLANG_HEADERS = "/usr/lib/llvm-19/include"
+TIDY = "clang-tidy-22"
+CLANG_HEADERS = "/usr/lib/llvm-22/include"
 PLUGIN = "tools/checks/own_code.cc"
 HEADERS = r"(^|/)(src|include|bench|testing)/.*"
 # The analyzer reports RapidJSON's own allocators as leaks and double frees.
 RAPIDJSON_CHECKS = ",-clang-analyzer-cplusplus.NewDelete*,-clang-analyzer-cplusplus.PlacementNew,-clang-analyzer-unix.Malloc"
 LINT_CHECKS = "-clang-analyzer-*"
 ANALYZER_CHECKS = "-bugprone-*,-clang-diagnostic-*,-performance-*,-misc-*,-readability-*"
-TEST_CHECKS = ",-performance-unnecessary-*,-bugprone-implicit-widening-of-multiplication-result"
+TEST_CHECKS = ",-performance-unnecessary-*,-bugprone-implicit-widening-of-multiplication-result,-bugprone-command-processor"
 
-# Debian's RapidJSON contains an unused template that does not compile. Without delayed parsing,
-# clang reports it. Library assertions are disabled, as in a release build, because the analyzer would follow them.
+# Clang reads the standard library of the GCC that builds the release, as in cmake/clang.cmake.
+GCC_DIRECTORY = os.path.dirname(subprocess.run(["g++", "-print-libgcc-file-name"], capture_output=True, text=True, check=True).stdout)
+# Library assertions are disabled, as in a release build, because the analyzer would follow them.
 # The analyzer does not run after an error, so warnings stay warnings.
-# libstdc++ has a member named __is_signed, which clang takes for its keyword in a delayed template from a precompiled header.
-DIALECT = ["-DNDEBUG", "-Wno-error", "-Wno-unknown-warning-option", "-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20",
-           "-D__is_signed=__is_signed_member", "-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
+DIALECT = [f"--gcc-install-dir={GCC_DIRECTORY}", "-DNDEBUG", "-Wno-error", "-Wno-unknown-warning-option",
+           "-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
 # Ignored because another header provides the name. standard_headers.py reports the real omissions.
 MISSING_INCLUDE = "is directly included [misc-include-cleaner"
 
@@ -90,7 +90,7 @@ class Commands:
     def precompile(self, name, header, entry):
         flags = re.findall(r" -(?:std=|D|O|m|isystem )\S+", entry["command"])
         target = os.path.join(self.folder, f"{name}.pch")
-        command = f"clang++-19 {' '.join(DIALECT)} {''.join(flags)} -w -fpch-instantiate-templates -x c++-header {header} -o {target}"
+        command = f"clang++-22 {' '.join(DIALECT)} {''.join(flags)} -w -fpch-instantiate-templates -x c++-header {header} -o {target}"
         done = subprocess.run(command, shell=True, cwd=entry["directory"], capture_output=True, text=True)
         if done.returncode != 0:
             print(f"tidy: this run will be slow: the standard headers cannot be precompiled: {done.stderr.strip()[-500:]}")
@@ -108,7 +108,7 @@ def build_plugin(cache):
         done = subprocess.run(["g++", "-std=c++17", "-O1", "-fPIC", "-shared", "-fno-rtti", "-isystem", CLANG_HEADERS,
                                source, "-o", unfinished], capture_output=True, text=True)
         if done.returncode != 0:
-            print(f"tidy: this run will be slow: {PLUGIN} cannot be built (are libclang-19-dev and llvm-19-dev installed?)")
+            print(f"tidy: this run will be slow: {PLUGIN} cannot be built (are libclang-22-dev and llvm-22-dev installed?)")
             return []
         os.replace(unfinished, library)
     return [f"-load={library}"]
@@ -193,7 +193,7 @@ class Linter:
         precompiled = ["-include-pch", self.commands.precompiled[like]] if like in self.commands.precompiled else []
         done = subprocess.run(command + precompiled, cwd=self.root, capture_output=True, text=True)
         # Retry without the precompiled header if it was built with different flags.
-        if precompiled and re.search(r"PCH file|precompiled header", done.stdout + done.stderr):
+        if precompiled and re.search(r"PCH file|precompiled (header|file)", done.stdout + done.stderr):
             done = subprocess.run(command, cwd=self.root, capture_output=True, text=True)
         diagnostics = re.split(r"^(?=\S+:\d+:\d+: (?:error|warning): )", done.stdout.replace(self.root + "/", ""), flags=re.MULTILINE)
         findings = [text for text in diagnostics if COMPILE_ERROR in text or (re.match(r"[^/]\S+:\d+:", text) and MISSING_INCLUDE not in text)]

@@ -6,11 +6,11 @@ source tools/dev/lib/stages.sh
 
 unformatted_files() {
   local bad
-  bad=$(our_files 'h|cc' | xargs -P "$(nproc)" -n 200 clang-format-19 --dry-run 2>&1 |
-    sed -n 's/^\([^ :]*\):[0-9]*:[0-9]*: .*/\1: differs from the output of clang-format-19/p' | sort -u)
+  bad=$(our_files 'h|cc' | xargs -P "$(nproc)" -n 200 clang-format-22 --dry-run 2>&1 |
+    sed -n 's/^\([^ :]*\):[0-9]*:[0-9]*: .*/\1: differs from the output of clang-format-22/p' | sort -u)
   [ -z "$bad" ] || { echo "$bad"; return 1; }
 }
-lint_shell() { { echo dev; echo .ci/run; our_files sh; } | xargs shellcheck --external-sources; }
+lint_shell() { { echo dev; printf '%s\n' .ci/*; our_files sh; } | xargs shellcheck --external-sources; }
 lint_page() { install_page_tools && npm --prefix web run check; }
 lint_python() { build/python-tools/bin/ruff check --quiet --no-cache --output-format concise bench cmake examples testing tools && build/python-tools/bin/mypy; }
 
@@ -53,10 +53,10 @@ check_objects() {
 check_instructions() {
   compile release programs
   if [ "$(uname -m)" = x86_64 ] && grep -qx 'LOCKSTEP_X86_LEVEL:STRING=3' build/release/CMakeCache.txt && ! uses_conda &&
-    grep -q 'CMAKE_CXX_COMPILER_VERSION "12\.2' build/release/CMakeFiles/*/CMakeCXXCompiler.cmake; then
+    grep -q 'CMAKE_CXX_COMPILER_VERSION "16\.2' build/release/CMakeFiles/*/CMakeCXXCompiler.cmake; then
     stage instructions bench/engine/instructions.py build/release/lockstep-tools
   else
-    skip_stage instructions "the recorded counts are for Debian 12's GCC and x86-64-v3"
+    skip_stage instructions "the recorded counts are for GCC 16.2 and x86-64-v3"
   fi
 }
 

@@ -9,4 +9,4 @@ prepare_lint
 mapfile -t files < <(printf '%s\n' "${files[@]}" | grep -E '\.(h|cc)$')
 [ ${#files[@]} -gt 0 ] || fail "only .h and .cc files can be fixed"
 tools/checks/tidy.py --fix "${files[@]}" || true
-clang-format-19 -i "${files[@]}"
+clang-format-22 -i "${files[@]}"

@@ -10,7 +10,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <configuration>
           <outputDirectory>${project.build.directory}</outputDirectory>
           <overWriteReleases>true</overWriteReleases>
@@ -18,12 +18,12 @@
             <artifactItem>
               <groupId>uk.co.real-logic</groupId>
               <artifactId>sbe-tool</artifactId>
-              <version>1.36.2</version>
+              <version>1.38.1</version>
             </artifactItem>
             <artifactItem>
               <groupId>org.agrona</groupId>
               <artifactId>agrona</artifactId>
-              <version>2.3.0</version>
+              <version>2.7.2</version>
             </artifactItem>
             <artifactItem>
               <groupId>io.aeron</groupId>

@@ -18,7 +18,7 @@ mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 [[ $1 != all && $1 != rest && $1 != soak ]] || targets=(all)
 ! grep -q test_engine_library <<<"$chosen" || targets+=(lockstep_engine_shared)
 if grep -q / <<<"$chosen"; then
-  quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"
+  quietly page-install install_page_tools || fail "the web UI's tools could not be installed: is npm reachable?"
 fi
 # Installing the clients leaves cores idle, so the build runs meanwhile. Unlike a background job, a pipeline stops on Ctrl-C.
 { { [ ${#clients[@]} -eq 0 ] || provide_clients "${clients[@]}" >&3; } | compile release "${targets[@]}"; } 3>&1

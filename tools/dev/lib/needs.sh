@@ -7,21 +7,21 @@ source tools/dev/lib/conda.sh
 export PATH=$PWD/build/programs/bin:$PATH:/usr/sbin:/sbin
 ! uses_conda || conda_activate
 
-BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jdk-headless:javac python3:python3 curl:curl openssl:openssl
+BUILD_NEEDS=(ninja-build:ninja pkgconf:pkg-config curl:curl openssl:openssl
   libboost-dev:boost/unordered/unordered_flat_map.hpp libssl-dev:openssl/ssl.h libsodium-dev:sodium.h libsqlite3-dev:sqlite3.h zlib1g-dev:zlib.h libzstd-dev:zstd.h
   prometheus-cpp-dev:prometheus/registry.h libfmt-dev:fmt/format.h libcli11-dev:CLI/CLI.hpp libtomlplusplus-dev:toml++/toml.h
   rapidjson-dev:rapidjson/document.h librocksdb-dev:rocksdb/db.h libcurl4-openssl-dev:curl/curl.h libexpat1-dev:expat.h libcrypt-dev:crypt.h)
 # These tools only speed up builds. They are installed along with other packages, but never trigger a root prompt on their own.
 ACCELERATORS=(ccache:ccache mold:mold make:make)
 TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h)
-CLIENT_NEEDS=(python3-venv:venv make:make)
+CLIENT_NEEDS=(make:make)
 TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd
   wireguard-tools:wg wireguard-go:wireguard-go tcpdump:tcpdump promtool:promtool e2fsprogs:mke2fs)
-CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
-  llvm-19-dev:/usr/lib/llvm-19/include/llvm/ADT valgrind:valgrind)
+CHECK_NEEDS=(clang-22:clang++-22 clang-format-22:clang-format-22 clang-tidy-22:clang-tidy-22 libclang-22-dev:/usr/lib/llvm-22/include/clang/AST
+  llvm-22-dev:/usr/lib/llvm-22/include/llvm/ADT valgrind:valgrind)
 CHECK_PROGRAMS=(shellcheck:shellcheck promtool:promtool zstd:zstd)
-SANITIZE_NEEDS=(clang-19:clang++-19 libclang-rt-19-dev:/usr/lib/llvm-19/lib/clang/19/include/sanitizer llvm-19:llvm-symbolizer-19)
-PACKAGE_NEEDS=(debhelper:dh lintian:lintian git:git)
+SANITIZE_NEEDS=(clang-22:clang++-22 libclang-rt-22-dev:/usr/lib/llvm-22/lib/clang/22/include/sanitizer llvm-22:llvm-symbolizer-22)
+PACKAGE_NEEDS=(debhelper:dh lintian:lintian patchelf:patchelf git:git)
 OPERATORS_NEEDS=(mmdebstrap:mmdebstrap umoci:umoci crun:crun)
 OPERATORS_PROGRAMS=(prometheus:prometheus prometheus-alertmanager:prometheus-alertmanager prometheus-node-exporter:prometheus-node-exporter)
 ARM64_NEEDS=(g++-aarch64-linux-gnu:aarch64-linux-gnu-g++ qemu-user:qemu-aarch64 googletest:/usr/src/googletest)
@@ -30,7 +30,6 @@ is_present() {  # proof
   case $1 in
     /*) [ -e "$1" ] ;;
     *.h | *.hpp) printf '#if !__has_include(<%s>)\n#error\n#endif\n' "$1" | "${CXX:-c++}" -E -x c++ - >/dev/null 2>&1 ;;
-    venv) python3 -c 'import ensurepip' 2>/dev/null ;;
     *) have "$1" ;;
   esac
 }
@@ -40,13 +39,40 @@ missing_of() {  # need…
   for need in "$@"; do is_present "${need#*:}" || echo "$need"; done
 }
 
+is_at_least() {  # version command…
+  local found
+  found=$("${@:2}" 2>/dev/null | grep -oE '[0-9]+(\.[0-9]+)*' | sed -n 1p) && printf '%s\n' "$1" "$found" | sort --check=quiet --version-sort
+}
+
+# Prints the tools that are missing or too old.
+outdated_tools() {
+  is_at_least 16 "${CXX:-c++}" -dumpversion || echo "GCC 16"
+  is_at_least 4.4 cmake --version || echo "CMake 4.4"
+  is_at_least 25 javac --version || echo "Java 25"
+  is_at_least 3.14 python3 --version || echo "Python 3.14"
+  is_at_least 26 node --version || echo "Node.js 26"
+  has_jars || have mvn || echo "Maven 3.10"
+}
+
+# Debian's own tools are too old. On a machine without newer ones, all of the build's dependencies come from conda-forge.
+provide_tools() {
+  local outdated
+  ! uses_conda || return 0
+  outdated=$(outdated_tools | paste -s -d , | sed 's/,/, /g')
+  [ -n "$outdated" ] || return 0
+  conda_tool >/dev/null || fail "these tools are missing or too old: $outdated
+Install them, or put micromamba, mamba or conda on the PATH. Then run this command again."
+  say "missing or too old: $outdated"
+  conda_provide environment.yml
+}
+
 # Returns 1 if apt cannot be used: it is missing, root is unavailable, or the system is older than Debian 12.
 provide_with_apt() {  # need…
   have apt-get && [ "${LOCKSTEP_SETUP:-apt}" = apt ] || return 1
   can_be_root || { ! conda_tool >/dev/null && can_ask_for_root; } || return 1
   say "$# dependencies are missing: trying apt"
   apt_update as_root
-  apt_offers cmake 3.25 || return 1
+  apt_offers librocksdb-dev 7.8 || return 1
   local accelerators
   mapfile -t accelerators < <(missing_of "${ACCELERATORS[@]}")
   apt_install "${@%%:*}" "${accelerators[@]%%:*}"
@@ -141,8 +167,6 @@ has_jars() { sha256sum -c --status tools/dev/jars.sha256 2>/dev/null; }
 
 setup() {  # job…
   local job needs=("${BUILD_NEEDS[@]}") programs=() environment=environment.yml from_debian=()
-  has_jars || needs+=(maven:mvn)
-  has_node || needs+=(python3-venv:venv)
   for job in "$@"; do
     case $job in
       build) ;;
@@ -156,6 +180,7 @@ setup() {  # job…
       *) fail "there is no job '$job' to set up; ./dev --help lists them" ;;
     esac
   done
+  provide_tools
   if [ "$environment" != environment.yml ] && { uses_conda || [ "${LOCKSTEP_SETUP:-}" = conda ]; }; then
     conda_provide environment.yml
   fi
