@@ -26,7 +26,7 @@ async def first(watched):
 
 
 async def check_all_watches(client):
-    ticker = await first(client.watch_ticker(SYMBOL))
+    ticker = await first(client.watch_ticker(SYMBOL, {"name": "miniTicker"}))
     assert (ticker["last"], ticker["baseVolume"]) == (60000, 0.2)
     ticker = await first(client.watch_ticker(SYMBOL, {"name": "ticker"}))
     assert (ticker["last"], ticker["bid"], ticker["ask"]) == (60000, 59000, 60000)
