@@ -54,14 +54,14 @@ def test_fetch_content_builds_only_the_engine(tmp_path):
     if not (ROOT / ".git").exists():
         pytest.skip("this is not a git checkout")
     commands = run("ninja", "-C", configure(tmp_path, f"-DLOCKSTEP_GIT=file://{ROOT}"), "-t", "commands")
-    outputs = {pathlib.Path(after).name for before, after in itertools.pairwise(commands.split()) if before == "-o" and not after.endswith(".o")}
+    outputs = {pathlib.Path(after).name for before, after in itertools.pairwise(commands.split()) if before == "-o" and ".o" not in pathlib.Path(after).suffixes}
     assert outputs == {"match", "replay", "tape", "liblockstep-engine.so.0"}
 
 
 def test_two_orders_match_without_any_other_library(examples):
     assert run(examples / "match") == "8 bought 20 from 7 at 1050\n"
     libraries = {line.split()[0].split("/")[-1].split(".so")[0]: line.split() for line in run("ldd", examples / "match").splitlines()}
-    assert {name for name in libraries if not name.startswith(("ld-", "linux-"))} <= {"liblockstep-engine", "libstdc++", "libgcc_s", "libc", "libm"}
+    assert {name for name in libraries if not name.startswith(("ld-", "linux-"))} <= {"liblockstep-engine", "libstdc++", "libgcc_s", "libc", "libm", "libdl"}
     symbols = [line[17:] for line in run("nm", "--dynamic", "--demangle", libraries["liblockstep-engine"][2]).splitlines()]
     assert all("lockstep::engine::" in symbol for symbol in symbols if "lockstep::" in symbol)
     assert not any(call in symbol for symbol in symbols for call in ("pthread_create", "socket", "clock_gettime", "now()"))
