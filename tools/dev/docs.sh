@@ -4,7 +4,7 @@ source tools/dev/lib/common.sh
 source tools/dev/lib/needs.sh
 source tools/dev/lib/clients.sh
 
-provide environment.yml python3:python3 python3-venv:venv
+is_at_least 3.14 python3 --version || provide_tools
 provide_python_packages MkDocs build/mkdocs python3 tools/site/requirements.txt
 say "building the documentation site"
 quietly site env NO_MKDOCS_2_WARNING=1 build/mkdocs/bin/mkdocs build --strict || fail "the site could not be built; the output is in build/logs/site.log"
