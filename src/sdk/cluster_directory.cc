@@ -3,6 +3,7 @@
 #include <chrono>
 #include <tuple>
 
+#include "base/threads/condition.h"
 #include "client/routing/partition_state.h"
 #include "net/address.h"
 #include "sdk/cluster_session.h"
@@ -68,8 +69,8 @@ std::string ClusterDirectory::FollowCoordinator() {
   follower_ = std::move(*follower);
   std::unique_lock lock(mutex_);
   // If there are nodes to fall back to, wait only a third of the deadline.
-  changed_.wait_for(lock, options_.nodes.empty() ? options_.deadline : options_.deadline / 3,
-                    [this] { return !clusters_.empty(); });
+  changed_.WaitFor(lock, options_.nodes.empty() ? options_.deadline : options_.deadline / 3,
+                   [this] { return !clusters_.empty(); });
   return {};
 }
 
@@ -98,7 +99,7 @@ void ClusterDirectory::HandleMap(const PartitionMap& map) {
       }
     }
   }
-  changed_.notify_all();
+  changed_.NotifyAll();
   on_change_();
 }
 
@@ -194,7 +195,7 @@ std::string ClusterDirectory::LoadAll() {
   // Shared, because a cluster may respond after this call has returned.
   struct Progress {
     std::mutex mutex;
-    std::condition_variable changed;
+    Condition changed;
     std::size_t pending = 0;
     std::size_t loaded = 0;
     std::string error;
@@ -208,12 +209,12 @@ std::string ClusterDirectory::LoadAll() {
       --progress->pending;
       progress->loaded += error.empty() ? 1U : 0U;
       progress->error = error.empty() ? progress->error : error;
-      progress->changed.notify_all();
+      progress->changed.NotifyAll();
     });
   }
   std::unique_lock lock(progress->mutex);
   // Every cluster's callback runs no later than shortly after the deadline.
-  progress->changed.wait(lock, [&] { return progress->pending == 0; });
+  progress->changed.Wait(lock, [&] { return progress->pending == 0; });
   return progress->loaded > 0 ? std::string() : progress->error;
 }
 

@@ -4,7 +4,6 @@
 // Threads: any.
 #pragma once
 
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -17,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/threads/condition.h"
 #include "base/threads/work_queue.h"
 #include "client/client_host.h"
 #include "client/routing/partition_follower.h"
@@ -99,7 +99,7 @@ class ClusterDirectory {
   const std::function<void()> on_change_;
   AccountCountdown countdown_{host_.clock()};
   mutable std::mutex mutex_;
-  std::condition_variable changed_;
+  Condition changed_;
   std::vector<std::unique_ptr<ClusterView>> clusters_;  // clusters are never removed
   // The clusters in the latest map; empty: no map has arrived.
   std::set<const ClusterView*> present_;

@@ -41,8 +41,8 @@ void ClusterSession::Stop() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
-    needed_.notify_all();
-    read_.notify_all();
+    needed_.NotifyAll();
+    read_.NotifyAll();
     eventfd_write(wake_, 1);
   }
   if (listener_.joinable()) {
@@ -132,7 +132,7 @@ void ClusterSession::Start(std::shared_ptr<Operation> operation, const Build& bu
 void ClusterSession::PollOrWait(Lock& lock) {
   if (is_reading_) {
     ++waiting_;
-    read_.wait(lock);
+    read_.Wait(lock);
     --waiting_;
   } else {
     Read(lock, kPollNs);
@@ -155,13 +155,13 @@ void ClusterSession::Read(Lock& lock, std::int64_t max_wait_ns) {
   client_.EndWait();
   if (!deferred_.empty()) {
     if (waiting_ > 0) {  // responses have arrived: wake blocked threads before the handlers run
-      read_.notify_all();
+      read_.NotifyAll();
     }
     RunDeferred(lock);
   }
   is_reading_ = false;
   if (waiting_ > 0) {
-    read_.notify_all();
+    read_.NotifyAll();
   }
 }
 
@@ -185,7 +185,7 @@ bool ClusterSession::NeedsListener() const {
 
 void ClusterSession::WakeListener() {
   if (is_idle_ && NeedsListener()) {
-    needed_.notify_one();
+    needed_.NotifyOne();
   }
 }
 
@@ -196,7 +196,7 @@ void ClusterSession::Listen() {
       PollOrWait(lock);
     } else {
       is_idle_ = true;
-      needed_.wait_for(lock, kIdle, [this] { return stopping_ || NeedsListener(); });
+      needed_.WaitFor(lock, kIdle, [this] { return stopping_ || NeedsListener(); });
       is_idle_ = false;
       if (!is_reading_ && !stopping_) {
         Read(lock, 0);  // read heartbeats

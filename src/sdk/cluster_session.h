@@ -11,7 +11,6 @@
 
 #include <poll.h>
 
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -26,6 +25,7 @@
 #include <vector>
 
 #include "base/strong_id.h"
+#include "base/threads/condition.h"
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/requests_in_flight.h"
@@ -117,8 +117,8 @@ class ClusterSession {
   void Listen();
 
   mutable std::mutex mutex_;
-  std::condition_variable read_;    // a poll has ended
-  std::condition_variable needed_;  // the session's own thread has work
+  Condition read_;    // a poll has ended
+  Condition needed_;  // the session's own thread has work
   ClusterClient client_;
   CommandBuilder commands_;
   std::deque<Entry> entries_;  // in send order

@@ -41,7 +41,7 @@ void SnapshotKeeper::Stop() {
       kill(child_, SIGKILL);
     }
   }
-  changed_.notify_all();
+  changed_.NotifyAll();
   thread_.join();
 }
 
@@ -52,8 +52,8 @@ void SnapshotKeeper::Abandon(const std::function<void()>& interrupt) {
     kill(child_, SIGKILL);
   }
   interrupt();
-  changed_.notify_all();
-  changed_.wait(lock, [this] { return !busy_; });
+  changed_.NotifyAll();
+  changed_.Wait(lock, [this] { return !busy_; });
   is_abandoned_ = false;
 }
 
@@ -75,7 +75,7 @@ Status SnapshotKeeper::Take(const StateMachine& state, std::int64_t position, st
     child_ = *child;
     child_position_ = position;
   }
-  changed_.notify_all();
+  changed_.NotifyAll();
   return Status::Ok();
 }
 
@@ -94,8 +94,8 @@ Status SnapshotKeeper::Await(const DurabilityGate& gate, std::int64_t position) 
 
 bool SnapshotKeeper::PauseOrStop() {
   std::unique_lock lock(mutex_);
-  return changed_.wait_for(lock, kDurableCheckInterval,
-                           [this] { return stopping_ || is_abandoned_; });
+  return changed_.WaitFor(lock, kDurableCheckInterval,
+                          [this] { return stopping_ || is_abandoned_; });
 }
 
 Status SnapshotKeeper::Complete(pid_t child, std::int64_t position) {
@@ -133,7 +133,7 @@ void SnapshotKeeper::Run() {
   std::unique_lock lock(mutex_);
   while (busy_ || !stopping_) {
     if (!busy_) {
-      changed_.wait(lock);
+      changed_.Wait(lock);
       continue;
     }
     const pid_t child = child_;
@@ -145,7 +145,7 @@ void SnapshotKeeper::Run() {
       warn_("snapshot at position " + std::to_string(position) + ": " + status.message());
     }
     busy_ = false;
-    changed_.notify_all();
+    changed_.NotifyAll();
   }
 }
 

@@ -10,7 +10,6 @@
 #include <sys/types.h>
 
 #include <atomic>
-#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <mutex>
@@ -18,6 +17,7 @@
 
 #include "base/state_machine.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 #include "sequencer/forked_snapshot.h"
 #include "sequencer/snapshot_gate.h"
 #include "sequencer/snapshot_store.h"
@@ -74,7 +74,7 @@ class SnapshotKeeper {
   ForkedSnapshot fork_;
   std::atomic<std::int64_t> position_{0};
   mutable std::mutex mutex_;
-  std::condition_variable changed_;
+  Condition changed_;
   bool busy_ = false;
   // Reset to 0 when the child is reaped, because its process id may then be reused.
   pid_t child_ = 0;

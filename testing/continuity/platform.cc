@@ -67,7 +67,8 @@ int pthread_cond_wait(pthread_cond_t* condition, pthread_mutex_t* mutex) {
   return pthread_mutex_lock(mutex);
 }
 
-int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t /*clock*/,
+// The deadline is on the steady clock: see base/threads/condition.h.
+int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                            const timespec* until) {
   const std::int64_t left_ns = until->tv_sec * kNsPerSecond + until->tv_nsec - Sim().now_ns();
   pthread_mutex_unlock(mutex);

@@ -103,6 +103,8 @@ class Sources(Gate):
             with self.subTest(planted=planted):
                 self.write("b.txt", f"path = {planted}\n")
                 self.fires("b.txt:1", self.check("portable.py"), self.root)
+        self.write("src/waiter.h", "std::condition_variable wake_;\n")
+        self.fires("src/waiter.h:1", self.check("portable.py"), self.root)
 
     def test_old_glibc(self):
         check = (self.check("old_glibc.py"), os.path.join(self.root, "sysroot"), self.root)

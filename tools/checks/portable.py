@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the repository contains nothing machine-specific: no absolute paths to a work tree or
 home directory, and no host names of package registries or mirrors (apt, Maven and npm have their
-own settings for those)."""
+own settings for those). The product must not wait on a clock that depends on the compiler's build."""
 
 import re
 import sys
@@ -17,14 +17,16 @@ FORBIDDEN = [
         r"registry\." + "npmjs", r"registry\." + "yarnpkg", r"files\." + "pythonhosted", r"proxy\." + r"golang\.org",
     ]), re.IGNORECASE), "host of a package registry"),
 ]
+FORBIDDEN_IN_PRODUCT = [(re.compile(r"\bstd::(?:condition_variable|timed_mutex) \w+;"), "its timeouts may follow the wall clock; use base/threads/condition.h")]
 
 
 def check(root):
     findings = []
     files = [p for p in walk(root) if not p.endswith(BINARY)]
     for path in files:
+        is_product = path.startswith("src/") and "_test." not in path
         for number, line in enumerate(read(root, path).splitlines(), 1):
-            for pattern, what in FORBIDDEN:
+            for pattern, what in FORBIDDEN + (FORBIDDEN_IN_PRODUCT if is_product else []):
                 match = pattern.search(line)
                 if match:
                     findings.append(f"{path}:{number}: {what}: {match.group(0)}")

@@ -23,12 +23,12 @@ void StoreReporter::Confirm(std::int64_t position, std::int64_t time_ns) {
   const std::scoped_lock lock(mutex_);
   position_ = position;
   time_ns_ = time_ns;
-  changed_.notify_all();
+  changed_.NotifyAll();
 }
 
 bool StoreReporter::AwaitDemand(std::chrono::milliseconds timeout) {
   std::unique_lock lock(mutex_);
-  changed_.wait_for(lock, timeout, [this] { return wanted_ > position_; });
+  changed_.WaitFor(lock, timeout, [this] { return wanted_ > position_; });
   return std::exchange(wanted_, 0) > position_;
 }
 
@@ -54,8 +54,8 @@ void StoreReporter::ReportForever(const std::string& address) {
       continue;
     }
     wanted_ = std::max(wanted_, *wanted);
-    changed_.notify_all();
-    changed_.wait_for(lock, kRetryPause, [&] { return position_ >= *wanted; });
+    changed_.NotifyAll();
+    changed_.WaitFor(lock, kRetryPause, [&] { return position_ >= *wanted; });
   }
 }
 

@@ -8,7 +8,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <mutex>
 #include <string>
@@ -16,6 +15,7 @@
 
 #include "apps/store/backup_state.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 
 namespace lockstep {
 
@@ -43,7 +43,7 @@ class StoreReporter {
   const std::string location_;
   std::atomic<bool> is_named_{false};
   std::mutex mutex_;  // guards the members below
-  std::condition_variable changed_;
+  Condition changed_;
   std::int64_t position_ = 0;
   std::int64_t time_ns_ = 0;
   std::int64_t wanted_ = 0;  // since AwaitDemand last returned true

@@ -40,7 +40,7 @@ void AuditLog::Append(Kind kind, std::string members, Done done) {
       .kind = kind, .members = std::move(members), .done = std::move(done), .read = nullptr};
   const Status status = Enqueue(line);
   if (status.ok()) {
-    wake_.notify_one();
+    wake_.NotifyOne();
     return;
   }
   failed_.fetch_add(1, std::memory_order_relaxed);
@@ -75,7 +75,7 @@ void AuditLog::Read(std::uint64_t from, std::size_t limit, DoneReading done) {
                         done(file_.Read(from == 0 ? newest : from, limit));
                       }});
   }
-  wake_.notify_one();
+  wake_.NotifyOne();
 }
 
 AuditLog::Summary AuditLog::GetSummary() const {
@@ -99,9 +99,9 @@ void AuditLog::Run() {
   for (;;) {
     const auto has_work = [this] { return stop_ || !queue_.empty(); };
     if (owed_.empty()) {
-      wake_.wait(lock, has_work);
+      wake_.Wait(lock, has_work);
     } else {
-      wake_.wait_for(lock, kRetryEvery, has_work);
+      wake_.WaitFor(lock, kRetryEvery, has_work);
     }
     const bool last_round = stop_;
     std::deque<QueueItem> batch = std::exchange(queue_, {});

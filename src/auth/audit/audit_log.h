@@ -14,7 +14,6 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -28,6 +27,7 @@
 #include "auth/audit/audit_file.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 
 namespace lockstep {
 
@@ -102,7 +102,7 @@ class AuditLog {
   std::atomic<std::int64_t> archive_bytes_{INT64_MAX};
 
   mutable std::mutex mutex_;  // guards the members below
-  std::condition_variable wake_;
+  Condition wake_;
   std::deque<QueueItem> queue_;
   std::size_t queued_bytes_ = 0;
   Status problem_;

@@ -21,7 +21,7 @@ void AccountReservations::Request(AccountId account) {
     if (!thread_.joinable()) {
       thread_ = std::thread([this] { Run(); });
     }
-    changed_.notify_all();
+    changed_.NotifyAll();
   }
 }
 
@@ -35,7 +35,7 @@ void AccountReservations::Run() {
   ConfigureThread("reservations", ThreadKind::kNormal);
   std::unique_lock lock(mutex_);
   for (;;) {
-    changed_.wait(lock, [this] { return stop_ || !pending_.empty(); });
+    changed_.Wait(lock, [this] { return stop_ || !pending_.empty(); });
     if (stop_) {
       return;
     }
@@ -53,7 +53,7 @@ void AccountReservations::Run() {
         pending_.erase(account);
       }
     } else {
-      changed_.wait_for(lock, kPause, [this] { return stop_; });
+      changed_.WaitFor(lock, kPause, [this] { return stop_; });
     }
   }
 }

@@ -5,7 +5,6 @@
 // Threads: any.
 #pragma once
 
-#include <condition_variable>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -14,6 +13,7 @@
 
 #include "auth/feed/key_source.h"
 #include "base/strong_id.h"
+#include "base/threads/condition.h"
 
 namespace lockstep {
 
@@ -33,7 +33,7 @@ class AccountReservations {
 
   const std::unique_ptr<KeySource> source_;
   mutable std::mutex mutex_;  // guards the following members
-  std::condition_variable changed_;
+  Condition changed_;
   std::set<std::uint64_t> pending_;
   bool stop_ = false;
   std::thread thread_;

@@ -81,8 +81,8 @@ KeyFeed::Summary KeyFeed::GetSummary() const {
 
 bool KeyFeed::AwaitContact(std::int64_t timeout_ms) {
   std::unique_lock lock(mutex_);
-  changed_.wait_for(lock, std::chrono::milliseconds(timeout_ms),
-                    [this] { return contact_ != Contact::kNone || stop_; });
+  changed_.WaitFor(lock, std::chrono::milliseconds(timeout_ms),
+                   [this] { return contact_ != Contact::kNone || stop_; });
   return contact_ == Contact::kMade;
 }
 
@@ -94,7 +94,7 @@ void KeyFeed::RecordContact(Contact contact) {
     }
     contact_ = contact;
   }
-  changed_.notify_all();
+  changed_.NotifyAll();
 }
 
 void KeyFeed::LoadCopy() {
@@ -154,7 +154,7 @@ void KeyFeed::Run() {
 
 void KeyFeed::Pause() {
   std::unique_lock lock(mutex_);
-  changed_.wait_for(lock, kRetry, [this] { return stop_; });
+  changed_.WaitFor(lock, kRetry, [this] { return stop_; });
 }
 
 void KeyFeed::Step() {

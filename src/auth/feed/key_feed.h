@@ -19,7 +19,6 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -36,6 +35,7 @@
 #include "auth/feed/known_keys.h"
 #include "base/clock.h"
 #include "base/logging.h"
+#include "base/threads/condition.h"
 
 namespace lockstep {
 
@@ -127,7 +127,7 @@ class KeyFeed {
   std::atomic<std::int64_t> gone_back_ns_{0};
 
   std::mutex mutex_;
-  std::condition_variable changed_;
+  Condition changed_;
   Contact contact_ = Contact::kNone;
   bool stop_ = false;
 

@@ -67,7 +67,7 @@ ListenKeySync::ListenKeySync(ListenKeys& keys, const Clock& clock, MasterKey sec
   keys_.SetPeers(
       [this] {
         const std::lock_guard lock(mutex_);
-        woken_.notify_all();
+        woken_.NotifyAll();
       },
       [this](std::uint64_t change) {
         return std::ranges::all_of(peers_,
@@ -87,7 +87,7 @@ ListenKeySync::~ListenKeySync() {
     const std::lock_guard lock(mutex_);
     is_stopping_ = true;
   }
-  woken_.notify_all();
+  woken_.NotifyAll();
   for (std::thread& thread : threads_) {
     thread.join();
   }
@@ -160,7 +160,7 @@ void ListenKeySync::KeepSending(Peer& peer) {
 
 bool ListenKeySync::Wait(std::uint64_t change, std::chrono::milliseconds timeout) {
   std::unique_lock lock(mutex_);
-  woken_.wait_for(lock, timeout, [&] { return is_stopping_ || keys_.last_change() > change; });
+  woken_.WaitFor(lock, timeout, [&] { return is_stopping_ || keys_.last_change() > change; });
   return !is_stopping_;
 }
 

@@ -11,7 +11,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <deque>
 #include <memory>
@@ -23,6 +22,7 @@
 #include "auth/crypto/master_key.h"
 #include "auth/listen_keys.h"
 #include "base/clock.h"
+#include "base/threads/condition.h"
 #include "net/web_handler.h"
 
 namespace lockstep {
@@ -64,7 +64,7 @@ class ListenKeySync final : public HttpHandler {
   const std::string run_id_ = std::to_string(clock_.WallNs());
   std::deque<Peer> peers_;
   std::mutex mutex_;
-  std::condition_variable woken_;
+  Condition woken_;
   bool is_stopping_ = false;
   std::vector<std::thread> threads_;
 };

@@ -3,22 +3,21 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <mutex>
 #include <thread>
 
+#include "base/threads/condition.h"
 #include "base/threads/waker.h"
 
 namespace lockstep {
 
 // `mutex` guards `stop`, and the thread waits on `wake`.
-inline void StopThread(std::thread& thread, std::mutex& mutex, bool& stop,
-                       std::condition_variable& wake) {
+inline void StopThread(std::thread& thread, std::mutex& mutex, bool& stop, Condition& wake) {
   {
     const std::lock_guard lock(mutex);
     stop = true;
   }
-  wake.notify_all();
+  wake.NotifyAll();
   if (thread.joinable()) {
     thread.join();
   }

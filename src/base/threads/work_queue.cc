@@ -33,7 +33,7 @@ void WorkQueue::PostOrRun(std::function<void()> work) {
 
 bool WorkQueue::Pause(std::chrono::milliseconds time) {
   std::unique_lock lock(mutex_);
-  return !wake_.wait_for(lock, time, [this] { return is_stopping_; });
+  return !wake_.WaitFor(lock, time, [this] { return is_stopping_; });
 }
 
 std::deque<std::function<void()>> WorkQueue::Stop() {
@@ -58,14 +58,14 @@ void WorkQueue::Push(std::unique_lock<std::mutex>& lock, std::function<void()> w
     StartThread();
   }
   lock.unlock();
-  wake_.notify_one();
+  wake_.NotifyOne();
 }
 
 void WorkQueue::Run() {
   ConfigureThread(name_, kind_);
   for (;;) {
     std::unique_lock lock(mutex_);
-    wake_.wait(lock, [this] { return is_stopping_ || !waiting_.empty(); });
+    wake_.Wait(lock, [this] { return is_stopping_ || !waiting_.empty(); });
     if (waiting_.empty()) {
       is_running_ = false;
       return;

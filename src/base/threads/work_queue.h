@@ -4,7 +4,6 @@
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -12,6 +11,7 @@
 #include <mutex>
 #include <thread>
 
+#include "base/threads/condition.h"
 #include "base/threads/thread_kind.h"
 
 namespace lockstep {
@@ -50,7 +50,7 @@ class WorkQueue {
   const ThreadKind kind_;
   const std::size_t max_waiting_;
   std::mutex mutex_;
-  std::condition_variable wake_;
+  Condition wake_;
   std::deque<std::function<void()>> waiting_;
   bool is_running_ = false;
   bool is_stopping_ = false;

@@ -54,7 +54,7 @@ void PartitionFollower::Stop() { StopThread(thread_, mutex_, stop_, wake_); }
 
 bool PartitionFollower::Pause(std::chrono::milliseconds time) {
   std::unique_lock lock(mutex_);
-  return !wake_.wait_for(lock, time, [this] { return stop_; });
+  return !wake_.WaitFor(lock, time, [this] { return stop_; });
 }
 
 // The saved copy has two lines: the map, then exchangeInfo.

@@ -10,7 +10,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -23,6 +22,7 @@
 #include "base/clock.h"
 #include "base/logging.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 #include "client/rest/rest_client.h"
 #include "client/routing/partition_state.h"
 
@@ -84,7 +84,7 @@ class PartitionFollower {
   bool is_disconnected_ = false;
 
   std::mutex mutex_;
-  std::condition_variable wake_;
+  Condition wake_;
   bool stop_ = false;
   std::thread thread_;
 };

@@ -7,7 +7,6 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
@@ -24,6 +23,7 @@
 #include "base/os/numeric_host.h"
 #include "base/status.h"
 #include "base/strings.h"
+#include "base/threads/condition.h"
 #include "net/address.h"
 
 namespace lockstep {
@@ -109,7 +109,7 @@ class KnownNames {
     Name& name = known->second;
     if (!std::exchange(name.is_asked, true)) {
       std::thread([this, address, &name] { Refresh(address, name); }).detach();
-      refreshed_.wait_for(lock, kPatience, [&name] { return !name.is_asked; });
+      refreshed_.WaitFor(lock, kPatience, [&name] { return !name.is_asked; });
     }
     return name.gone.ok() ? Resolved(WithPort(name.last, address.port))
                           : std::unexpected(name.gone);
@@ -154,11 +154,11 @@ class KnownNames {
       name.gone = found.error();
     }
     name.is_asked = false;
-    refreshed_.notify_all();
+    refreshed_.NotifyAll();
   }
 
   std::mutex mutex_;
-  std::condition_variable refreshed_;
+  Condition refreshed_;
   std::map<std::string, Name> names_;  // only settings name servers, so there are few
 };
 

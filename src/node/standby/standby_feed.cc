@@ -94,8 +94,8 @@ std::int64_t StandbyFeed::Step() {
   state_ = {.source = follower_->source(), .trouble = {}};
   const auto& header = chunk->header();
   if (header.from == header.to || header.to >= header.committed) {
-    hurried_.wait_for(lock, std::chrono::nanoseconds(kCaughtUpPauseNs),
-                      [&] { return wanted_ > header.to; });
+    hurried_.WaitFor(lock, std::chrono::nanoseconds(kCaughtUpPauseNs),
+                     [&] { return wanted_ > header.to; });
     wanted_ = 0;
   }
   return 0;
@@ -104,7 +104,7 @@ std::int64_t StandbyFeed::Step() {
 void StandbyFeed::Hurry(std::int64_t position) {
   const std::scoped_lock lock(mutex_);
   wanted_ = std::max(wanted_, position);
-  hurried_.notify_one();
+  hurried_.NotifyOne();
 }
 
 void StandbyFeed::OnReadFailed(const Status& reason) {

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -17,6 +16,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 #include "recovery/backup/log_follower.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"
@@ -73,7 +73,7 @@ class StandbyFeed {
   mutable std::mutex mutex_;  // guards state_ and wanted_
   State state_;
   std::int64_t wanted_ = 0;
-  std::condition_variable hurried_;
+  Condition hurried_;
   std::thread thread_;
 };
 

@@ -32,7 +32,7 @@ void SegmentAllocator::Stop() {
       const std::lock_guard lock(mutex_);
       stopping_.store(true);
     }
-    changed_.notify_all();
+    changed_.NotifyAll();
     thread_.join();
   }
 }
@@ -43,7 +43,7 @@ void SegmentAllocator::Request(std::int64_t base) {
     requested_base_ = base;
     failure_ = Status::Ok();
   }
-  changed_.notify_all();
+  changed_.NotifyAll();
 }
 
 void SegmentAllocator::Offer(Segment segment) {
@@ -78,12 +78,12 @@ void SegmentAllocator::Run() {
   std::unique_lock lock(mutex_);
   while (!stopping_.load()) {
     if (requested_base_ < 0) {
-      changed_.wait(lock);
+      changed_.Wait(lock);
       continue;
     }
     CreateRequested(lock);
     if (!failure_.ok()) {
-      changed_.wait_for(lock, kRetryInterval, [this] { return stopping_.load(); });
+      changed_.WaitFor(lock, kRetryInterval, [this] { return stopping_.load(); });
     }
   }
 }

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstdint>
 #include <mutex>
 #include <optional>
@@ -15,6 +14,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 #include "sequencer/journal/segment.h"
 #include "sequencer/journal/storage_health.h"
 
@@ -49,7 +49,7 @@ class SegmentAllocator {
   StorageHealth& health_;
   std::atomic<bool> stopping_{false};
   std::mutex mutex_;
-  std::condition_variable changed_;
+  Condition changed_;
   std::int64_t requested_base_ = -1;  // -1: none
   std::optional<Segment> ready_;
   Status failure_;  // of the last attempt

@@ -55,7 +55,7 @@ EventService::~EventService() {
     const std::scoped_lock lock(mutex_);
     is_stopping_ = true;
   }
-  changed_.notify_one();
+  changed_.NotifyOne();
   if (thread_.joinable()) {
     thread_.join();
   }
@@ -72,7 +72,7 @@ void EventService::Read(Request request) {
   if (!thread_.joinable()) {
     thread_ = std::thread([this] { Run(); });
   }
-  changed_.notify_one();
+  changed_.NotifyOne();
 }
 
 void EventService::Run() {
@@ -94,8 +94,8 @@ void EventService::Run() {
     lock.lock();
     open_requests_ -= responses;
     if (!has_worked_ || readings.empty()) {
-      changed_.wait_for(lock, readings.empty() ? std::chrono::seconds(1) : kEntryPollInterval,
-                        [this] { return is_stopping_ || !arrived_.empty(); });
+      changed_.WaitFor(lock, readings.empty() ? std::chrono::seconds(1) : kEntryPollInterval,
+                       [this] { return is_stopping_ || !arrived_.empty(); });
     }
   }
   readings.splice(readings.end(), arrived_);

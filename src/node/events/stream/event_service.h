@@ -7,7 +7,6 @@
 // Threads: any.
 #pragma once
 
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -21,6 +20,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 #include "engine/config/engine_limits.h"
 #include "node/events/stream/event_cursor.h"
 #include "node/events/stream/event_replay.h"
@@ -105,7 +105,7 @@ class EventService {
   std::int64_t checked_ns_ = 0;
 
   std::mutex mutex_;  // guards the following
-  std::condition_variable changed_;
+  Condition changed_;
   std::list<Reading> arrived_;
   std::size_t open_requests_ = 0;
   bool is_stopping_ = false;

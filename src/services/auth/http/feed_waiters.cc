@@ -75,7 +75,7 @@ void FeedWaiters::Handle(std::string_view query, std::shared_ptr<HttpResponder> 
                         .seen_version = 0,
                         .responder = std::move(responder)});
   }
-  wake_.notify_one();
+  wake_.NotifyOne();
 }
 
 void FeedWaiters::Respond(Waiter& waiter, HttpReply reply) {
@@ -109,9 +109,9 @@ void FeedWaiters::Run() {
   for (;;) {
     const auto is_due = [this] { return stop_ || !arrived_.empty(); };
     if (waiters.empty()) {
-      wake_.wait(lock, is_due);
+      wake_.Wait(lock, is_due);
     } else {
-      wake_.wait_for(lock, feed_.PollInterval(), is_due);
+      wake_.WaitFor(lock, feed_.PollInterval(), is_due);
     }
     std::ranges::move(arrived_, std::back_inserter(waiters));
     arrived_.clear();

@@ -5,7 +5,6 @@
 // Threads: call Handle on the loop that sends the responses.
 #pragma once
 
-#include <condition_variable>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -15,6 +14,7 @@
 
 #include "auth/crypto/master_key.h"
 #include "auth/feed/sealed_messages.h"
+#include "base/threads/condition.h"
 #include "base/threads/thread_kind.h"
 #include "base/threads/work_queue.h"
 #include "net/io_thread.h"
@@ -53,7 +53,7 @@ class FeedWaiters {
   IoThread& loop_;
   WorkQueue reports_{"key reports", ThreadKind::kNormal, 256};
   std::mutex mutex_;
-  std::condition_variable wake_;
+  Condition wake_;
   std::vector<Waiter> arrived_;
   bool stop_ = false;
   std::thread thread_;

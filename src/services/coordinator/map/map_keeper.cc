@@ -70,7 +70,7 @@ void MapKeeper::Apply(Change change, Done done) {
     }
     pending_.push_back({.change = std::move(change), .done = std::move(done)});
   }
-  wake_.notify_all();
+  wake_.NotifyAll();
 }
 
 void MapKeeper::Offer(const PartitionMap& map) {
@@ -105,7 +105,7 @@ void MapKeeper::Run() {
   ConfigureThread("map-keeper", ThreadKind::kBackground);
   std::unique_lock lock(mutex_);
   while (!stop_) {
-    wake_.wait_for(lock, kPollInterval, [this] { return stop_ || !pending_.empty(); });
+    wake_.WaitFor(lock, kPollInterval, [this] { return stop_ || !pending_.empty(); });
     std::deque<PendingChange> pending = std::exchange(pending_, {});
     lock.unlock();
     for (PendingChange& one : pending) {

@@ -13,7 +13,6 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -27,6 +26,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/condition.h"
 #include "client/routing/partition_map.h"
 #include "net/io_thread.h"
 #include "services/store/record_store.h"
@@ -116,7 +116,7 @@ class MapKeeper {
   std::optional<PartitionMap> fork_;
 
   mutable std::mutex mutex_;  // guards the following members
-  std::condition_variable wake_;
+  Condition wake_;
   std::deque<PendingChange> pending_;
   std::optional<Offered> offered_;
   Status problem_;
