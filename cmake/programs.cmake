@@ -1,6 +1,7 @@
 # The executables: `lockstep` from src/apps, and `lockstep-tools` from bench. The target `programs` builds both.
 
 function(lockstep_programs)
+  set(CMAKE_BUILD_RPATH $ORIGIN)  # the Debian package puts the C++ runtime beside the programs
   get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
   set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
 

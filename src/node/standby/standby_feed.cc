@@ -23,7 +23,6 @@
 #include "node/config/exchange_config.h"
 #include "node/recovery/restart.h"
 #include "node/standby/base_copy.h"
-#include "node/standby/standby_log.h"
 #include "node/standby/standby_sequencer.h"
 #include "recovery/backup/backup_manifest.h"
 #include "sequencer/members/identity_rule.h"

@@ -21,7 +21,7 @@ CHECK_NEEDS=(clang-22:clang++-22 clang-format-22:clang-format-22 clang-tidy-22:c
   llvm-22-dev:/usr/lib/llvm-22/include/llvm/ADT valgrind:valgrind)
 CHECK_PROGRAMS=(shellcheck:shellcheck promtool:promtool zstd:zstd)
 SANITIZE_NEEDS=(clang-22:clang++-22 libclang-rt-22-dev:/usr/lib/llvm-22/lib/clang/22/include/sanitizer llvm-22:llvm-symbolizer-22)
-PACKAGE_NEEDS=(debhelper:dh lintian:lintian patchelf:patchelf git:git)
+PACKAGE_NEEDS=(debhelper:dh lintian:lintian git:git)
 OPERATORS_NEEDS=(mmdebstrap:mmdebstrap umoci:umoci crun:crun)
 OPERATORS_PROGRAMS=(prometheus:prometheus prometheus-alertmanager:prometheus-alertmanager prometheus-node-exporter:prometheus-node-exporter)
 ARM64_NEEDS=(g++-aarch64-linux-gnu:aarch64-linux-gnu-g++ qemu-user:qemu-aarch64 googletest:/usr/src/googletest)
