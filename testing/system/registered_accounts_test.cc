@@ -306,9 +306,11 @@ TEST_F(RegisteredAccountsTest, StatusAndProfileApplyWhereTheAccountHasNotBeenYet
   for (const Trader& trader : {banned, maker}) {
     ASSERT_EQ(Deposit(kA, trader.account).exit_code, 0);
   }
+  coordinators_.Kill();  // it would spread the freeze to A, which would then refuse the transfer
   ASSERT_EQ(Admin(kB, {"account", "disable", banned.account}).exit_code, 0);
   EXPECT_THAT(BidOnB(banned).body, HasSubstr("This action is disabled on this account."));
   ASSERT_EQ(Admin(kA, {"transfer", banned.account, "USDT", "25", "--to", "B"}).exit_code, 0);
+  coordinators_.Start();
   AwaitAllFunds(banned);
 
   const auto set = [&](const std::string& path, RestParameters parameters) {

@@ -223,8 +223,10 @@ TEST_F(TransfersTest, BalancesReconcileAtAThousandTransfersASecond) {
 }
 
 TEST_F(TransfersTest, RejectedTransferIsRefunded) {
+  coordinators_.Kill();  // it would spread the freeze to A, which would then refuse the transfer
   Administer(Http(1), KeysFile(), {"account", "disable", std::to_string(kUser)});
   Administer(Http(0), KeysFile(), {"transfer", std::to_string(kUser), "USDT", "25", "--to", "B"});
+  coordinators_.Start();
   AwaitNoneOpen();
   EXPECT_EQ(Free(0, kUser), kInitialUsdt * kUnit);
   EXPECT_EQ(Free(1, kUser), kInitialUsdt * kUnit);
