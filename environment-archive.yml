@@ -10,7 +10,7 @@ dependencies:
   - sysroot_linux-64 =2.28
   - patchelf
   - pkg-config
-  - openjdk =25
+  - openjdk =21  # only the archive's runtime: jlink cannot cut one from conda-forge's Java 25, which has no jmods
   - cli11 =2.7
   - expat
   - fmt =12.2

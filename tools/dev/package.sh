@@ -22,7 +22,8 @@ package_archive() (
   need_disk 5
   setup build
   unless_done "$toolchain/installed" environment-archive.yml -- conda_install environment-archive.yml build/archive-tools
-  export CXX=$toolchain/bin/x86_64-conda-linux-gnu-g++ CMAKE_PREFIX_PATH=$toolchain JAVA_HOME=$toolchain/lib/jvm
+  export CXX=$toolchain/bin/x86_64-conda-linux-gnu-g++ CMAKE_PREFIX_PATH=$toolchain JAVA_HOME
+  JAVA_HOME=$(dirname "$(dirname "$(realpath "$(command -v javac)")")")  # the toolchain's Java is too old for the build
   export PKG_CONFIG_LIBDIR=$toolchain/lib/pkgconfig:$toolchain/share/pkgconfig PKG_CONFIG_PATH='' LDFLAGS="-L$toolchain/lib -Wl,-rpath,$toolchain/lib"
   LOCKSTEP_WERROR=OFF compile archive programs
   say "packing the archive"
