@@ -50,6 +50,13 @@ check_objects() {
   stage purity-objects tools/checks/purity_objects.py build/release/liblockstep_engine_files.a
 }
 
+builds_nothing() { ! cmake --build --preset release -t "$@" | grep -E 'Building|Linking'; }
+
+check_rebuild() {
+  compile release programs lockstep_engine_shared
+  stage rebuild builds_nothing programs lockstep_engine_shared
+}
+
 check_instructions() {
   compile release programs
   if [ "$(uname -m)" = x86_64 ] && grep -qx 'LOCKSTEP_X86_LEVEL:STRING=3' build/release/CMakeCache.txt && ! uses_conda &&
@@ -85,4 +92,4 @@ setup check
 # The other checks use one core at most.
 [ $# -gt 0 ] || start_early_lint
 say "checking"
-run_chosen check "format shell web python structure site archive planted objects instructions released tidy" "$@"
+run_chosen check "format shell web python structure site archive planted objects rebuild instructions released tidy" "$@"
