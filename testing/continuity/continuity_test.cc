@@ -80,6 +80,9 @@ TEST(Continuity, ANodeNoticesTheLossOfTheNewestChangeThatItGot) {
 // A Coordinator at the old site raises the epoch after another has listed a symbol at the new site.
 TEST(Continuity, AListingOutlastsALaterMapOfTheOldSite) { EXPECT_EQ(RunSeed(9841).violation, ""); }
 
+// An Auth service reads its store's position at the new site, and the changed keys at the old one.
+TEST(Continuity, ANodeGetsARevocationWhileTwoSitesServe) { EXPECT_EQ(RunSeed(851).violation, ""); }
+
 TEST(Continuity, ASeedRepeatsItsRun) {
   const RunReport first = RunSeed(3);
   EXPECT_NE(RunSeed(4).duration_ns, first.duration_ns);

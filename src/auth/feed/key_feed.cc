@@ -32,6 +32,12 @@ std::string Seconds(std::int64_t ns) { return std::to_string(ns / kNsPerSecond) 
 
 Status HistoryChanged() { return {StatusCode::kUnavailable, "its store has changed its history"}; }
 
+// Asks for all keys, but only from a store whose history contains this position.
+FeedPosition FromFirstKey(FeedPosition position) {
+  position.version = 0;
+  return position;
+}
+
 bool IsRestart(std::span<const std::byte> response) {
   const auto head = ReadFeedResponse(response, [](const KeyChange& /*change*/) {});
   return !head || head->restart;
@@ -202,7 +208,7 @@ void KeyFeed::FetchChanges() {
   Wipe(*response);
 }
 
-Result<std::vector<KeyChange>> KeyFeed::FindLostChanges() {
+Result<std::vector<KeyChange>> KeyFeed::FindLostChanges(const FeedPosition& store) {
   if (!copy_) {
     return Error(StatusCode::kIoError, "this node has no copy on disk");
   }
@@ -216,7 +222,7 @@ Result<std::vector<KeyChange>> KeyFeed::FindLostChanges() {
   if (!copy) {
     return std::unexpected(copy.error());
   }
-  for (FeedHead head{.position = {}, .more = true}; head.more;) {
+  for (FeedHead head{.position = FromFirstKey(store), .more = true}; head.more;) {
     const auto response = source_->Fetch(head.position, 0);
     const auto next =
         response
@@ -245,7 +251,7 @@ Result<FeedPosition> KeyFeed::RepairStore() {
   if (has_gone_back) {
     gone_back_ns_ = clock_.WallNs();
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto lost, FindLostChanges());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lost, FindLostChanges(first));
   for (std::span rest(lost); !rest.empty(); rest = rest.subspan(report.changes.size())) {
     const auto page = rest.first(std::min(rest.size(), GatewayReport::kMaxItems));
     report.changes.assign(page.begin(), page.end());
@@ -336,6 +342,7 @@ void KeyFeed::StartResync(std::optional<FeedPosition> repaired) {
     }
   }
   resync_ = std::make_unique<Resync>();
+  resync_->position = FromFirstKey(repaired.value_or(position_));
   resync_->repaired = repaired;
   if (copy) {
     resync_->copy = std::move(*copy);

@@ -95,11 +95,12 @@ class KeyFeed {
   void FetchChanges();
   void FetchResyncPage();
   void StartResync(std::optional<FeedPosition> repaired = std::nullopt);
-  // Whether the store still has the history on which the resync builds.
+  // Whether the store still has the history on which the resync builds. A service of release 0.4
+  // does not check that for the first page.
   [[nodiscard]] Status CheckHistory(const Resync& resync);
   // Returns the store's position once it has everything that the copy has.
   [[nodiscard]] Result<FeedPosition> RepairStore();
-  [[nodiscard]] Result<std::vector<KeyChange>> FindLostChanges();
+  [[nodiscard]] Result<std::vector<KeyChange>> FindLostChanges(const FeedPosition& store);
   void AdvancePosition(const FeedHead& head, std::int64_t requested_ns);
   void OnFailure(const Status& status);
   void CheckAge(const std::string& reason);

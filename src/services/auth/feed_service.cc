@@ -12,6 +12,18 @@
 #include "services/auth/store_repair.h"
 
 namespace lockstep {
+namespace {
+
+auto OnOneServer(const RecordStore& store, const auto& work) -> decltype(work()) {
+  const std::uint64_t changes = store.ServerChanges();
+  auto result = work();
+  if (result && store.ServerChanges() != changes) {
+    return Error(StatusCode::kUnavailable, "another node has begun to serve the store");
+  }
+  return result;
+}
+
+}  // namespace
 
 KeyChange ToKeyChange(const ApiKey& key) {
   KeyChange change;
@@ -42,10 +54,14 @@ Result<std::uint64_t> FeedService::Version() {
 }
 
 Result<FeedService::Response> FeedService::Read(const FeedPosition& known) {
+  return OnOneServer(vault_.store(), [&] { return ReadChanges(known); });
+}
+
+Result<FeedService::Response> FeedService::ReadChanges(const FeedPosition& known) {
   // Read this before the changes, so that no change can fall between the two.
   LOCKSTEP_ASSIGN_OR_RETURN(const auto last, vault_.store().Last());
   Response response;
-  if (known.version != 0) {
+  if (known != FeedPosition()) {
     LOCKSTEP_ASSIGN_OR_RETURN(
         const auto is_ours,
         vault_.store().WasAt({.version = known.store_version, .commit = known.store_commit}));
@@ -81,7 +97,7 @@ Result<FeedService::Response> FeedService::Read(const FeedPosition& known) {
 }
 
 Result<ReportResponse> FeedService::Take(const GatewayReport& report) {
-  return TakeReport(vault_, report);
+  return OnOneServer(vault_.store(), [&] { return TakeReport(vault_, report); });
 }
 
 Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,

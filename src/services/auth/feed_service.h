@@ -36,6 +36,8 @@ class FeedService {
     // If false, the gateway's request may wait for a change.
     [[nodiscard]] bool HasChanges() const { return head.restart || head.count != 0; }
   };
+  // Both return kUnavailable if the store's server changes meanwhile: one site's position with
+  // another site's changes would make the gateway skip a revocation for ever.
   [[nodiscard]] Result<Response> Read(const FeedPosition& known);
   [[nodiscard]] Result<ReportResponse> Take(const GatewayReport& report);
   // Increases with every change in the store. Cheap.
@@ -46,6 +48,8 @@ class FeedService {
   }
 
  private:
+  [[nodiscard]] Result<Response> ReadChanges(const FeedPosition& known);
+
   Vault& vault_;
 };
 

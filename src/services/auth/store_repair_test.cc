@@ -3,20 +3,27 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <future>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "auth/crypto/master_key.h"
 #include "auth/feed/gateway_report.h"
+#include "auth/feed/key_change.h"
 #include "auth/feed/key_feed.h"
+#include "auth/feed/key_source.h"
 #include "auth/key_store.h"
 #include "base/logging.h"
+#include "base/status.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "protocol/permissions.h"
+#include "services/auth/auth_service.h"
 #include "services/auth/customer_reset.h"
 #include "services/auth/feed_service.h"
 #include "services/auth/service_fixture_for_test.h"
@@ -37,6 +44,13 @@ class StoreRepairTest : public ServiceTest {
 
   // Starts the gateway, and returns once it has everything that the service has.
   const KeyStore& Connect() {
+    Start(std::make_unique<LocalKeySource>(service_->feed()));
+    EXPECT_TRUE(gateway_->AwaitContact(60'000));
+    gateway_->Stop();
+    clock_.AdvanceNs(kNsPerSecond);
+    return gateway_->keys();
+  }
+  void Start(std::unique_ptr<KeySource> source) {
     gateway_.reset();
     clock_.AdvanceNs(kNsPerSecond);
     gateway_ = std::make_unique<KeyFeed>(
@@ -46,12 +60,7 @@ class StoreRepairTest : public ServiceTest {
                          .on_change = nullptr,
                          .on_late_account = nullptr,
                          .request_reservation = nullptr},
-        MasterKey::FromHex(std::string(64, 'a')).value(),
-        std::make_unique<LocalKeySource>(service_->feed()), clock_);
-    EXPECT_TRUE(gateway_->AwaitContact(60'000));
-    gateway_->Stop();
-    clock_.AdvanceNs(kNsPerSecond);
-    return gateway_->keys();
+        MasterKey::FromHex(std::string(64, 'a')).value(), std::move(source), clock_);
   }
   void BackUp() {
     service_.reset();
@@ -139,6 +148,60 @@ TEST_F(StoreRepairTest, ARestoreBringsBackNoRight) {
   ASSERT_TRUE(users().SetDisabled(caller_, "dora", false));
   EXPECT_NE(Connect().Find(disabled), nullptr);
 }
+
+// One request reaches the old site, and all others the new one.
+class StrayingSource final : public KeySource {
+ public:
+  StrayingSource(FeedService& new_site, FeedService& old_site, int stray, std::promise<void>& done)
+      : new_site_(new_site), old_site_(old_site), stray_(stray), done_(done) {}
+
+  Result<std::vector<std::byte>> Fetch(const FeedPosition& known, std::int64_t wait_ms) override {
+    return Next().Fetch(known, wait_ms);
+  }
+  Result<ReportResponse> Report(const GatewayReport& report) override {
+    return Next().Report(report);
+  }
+
+ private:
+  static constexpr int kRequestsOfTwoRepairs = 20;
+
+  KeySource& Next() {
+    if (++count_ == kRequestsOfTwoRepairs) {
+      done_.set_value();
+    }
+    return count_ == stray_ ? old_site_ : new_site_;
+  }
+
+  LocalKeySource new_site_;
+  LocalKeySource old_site_;
+  const int stray_;
+  std::promise<void>& done_;
+  int count_ = 0;
+};
+
+class TwoSitesTest : public StoreRepairTest, public testing::WithParamInterface<int> {};
+
+TEST_P(TwoSitesTest, ARevocationOutlastsARequestThatReachesTheOldSite) {
+  const std::string revoked = NewKey("alice");
+  BackUp();
+  ASSERT_TRUE(keys().Revoke(caller_, "alice", revoked));
+  service_.reset();
+  std::filesystem::copy(directory_.path(), elsewhere_.Path("old"));
+  const auto old_site =
+      AuthService::Open({.directory = elsewhere_.Path("old")}, settings_, clock_).value();
+  Open();
+  LoseStore();
+
+  std::promise<void> done;
+  Start(std::make_unique<StrayingSource>(service_->feed(), old_site->feed(), GetParam(), done));
+  done.get_future().wait();
+  gateway_.reset();
+  EXPECT_EQ(Connect().Find(revoked), nullptr);
+  EXPECT_THAT(Log(), testing::HasSubstr("REVOKE_KEY"));
+}
+
+// A repair takes seven requests.
+INSTANTIATE_TEST_SUITE_P(Request, TwoSitesTest, testing::Range(1, 8));
 
 TEST_F(StoreRepairTest, NoKeyOfARevivedSessionOrPasswordOutlastsTheRepair) {
   NewUser("bob");

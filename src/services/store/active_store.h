@@ -45,6 +45,7 @@ class ActiveStore final : public RecordStore {
   [[nodiscard]] Result<bool> HasForgotten(std::uint64_t version) override;
   [[nodiscard]] Result<std::uint64_t> Timeline() override { return backend_->Timeline(); }
   [[nodiscard]] Result<std::uint64_t> Server() override { return backend_->Server(); }
+  [[nodiscard]] std::uint64_t ServerChanges() const override { return backend_->ServerChanges(); }
   [[nodiscard]] Result<bool> MayLackRevocations() override {
     return backend_->MayLackRevocations();
   }

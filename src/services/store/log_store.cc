@@ -157,6 +157,8 @@ Result<RecordResponse> LogStore::Call(RecordRequest request) {
       auto response = CallNode(nodes_[leader_], request);
       if (response) {
         problem_ = Status::Ok();
+        server_changes_ += server_ && *server_ != response->server ? 1 : 0;
+        server_ = response->server;
         has_revocations_ = !response->may_lack_revocations;
         // A login that was admitted before a restart must not read what the restart has revived.
         if (had_revocations && !has_revocations_ && request.kind == RecordRequest::Kind::kRead) {

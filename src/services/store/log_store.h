@@ -54,6 +54,7 @@ class LogStore final : public RecordStore {
   [[nodiscard]] Result<bool> HasForgotten(std::uint64_t version) override;
   [[nodiscard]] Result<std::uint64_t> Timeline() override;
   [[nodiscard]] Result<std::uint64_t> Server() override;
+  [[nodiscard]] std::uint64_t ServerChanges() const override { return server_changes_; }
   [[nodiscard]] Result<bool> MayLackRevocations() override;
   [[nodiscard]] Result<std::optional<std::uint64_t>> Room() override;
   [[nodiscard]] Result<bool> HasFunds(std::span<const std::uint64_t> accounts) override;
@@ -75,10 +76,12 @@ class LogStore final : public RecordStore {
   const RecordService service_;
   const MasterKey secret_;
   const Clock& clock_;
-  std::mutex mutex_;  // guards the next three members, and is held during a call
+  std::mutex mutex_;  // guards the next four members, and is held during a call
   std::vector<Node> nodes_;
   std::size_t leader_ = 0;
-  Status problem_;                            // of the last call
+  Status problem_;                       // of the last call
+  std::optional<std::uint64_t> server_;  // of the last response
+  std::atomic<std::uint64_t> server_changes_{0};
   std::atomic<bool> has_revocations_{false};  // according to the last response
   std::mutex large_mutex_;
   StoredRecord large_;  // the last large record read, so that polling it stays cheap

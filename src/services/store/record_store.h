@@ -69,6 +69,9 @@ class RecordStore {
   [[nodiscard]] virtual Result<std::uint64_t> Timeline() { return 0; }
   // A random id of the node process that serves the log, or 0. It changes if the log loses entries.
   [[nodiscard]] virtual Result<std::uint64_t> Server() { return 0; }
+  // How often the server has changed between two calls of this object. Until an old site is fenced,
+  // two nodes serve different histories, so responses belong together only while this stays equal.
+  [[nodiscard]] virtual std::uint64_t ServerChanges() const { return 0; }
   // Whether the log may have lost revocations that the other clusters have not yet restored.
   [[nodiscard]] virtual Result<bool> MayLackRevocations() { return false; }
   // The bytes that additions may still take; nullopt: only the disk limits the store.
