@@ -95,6 +95,7 @@ TEST(TextEncodingTest, FindsInvalidUtf8) {
     EXPECT_EQ(FindInvalidUtf8(bad), 0U) << bad;
   }
   EXPECT_EQ(PrintableText("a\x1B[2J\xE9"), "a?[2J?");
+  EXPECT_EQ(PrintableText("\xC2\x9B\xC2\xA3\xC2"), "?£?");
   EXPECT_EQ(PrintableText(std::string(100, 'x')), std::string(60, 'x') + "…");
 }
 

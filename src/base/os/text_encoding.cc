@@ -155,8 +155,9 @@ std::string PrintableText(std::string_view text) {
     const std::size_t size = CharacterBytes(text);
     const auto first = static_cast<unsigned char>(text.front());
     // U+0080 to U+009F are control characters too.
-    const bool is_control = first < ' ' || first == 0x7F ||
-                            (first == 0xC2 && static_cast<unsigned char>(text[1]) < 0xA0);
+    const bool is_control =
+        first < ' ' || first == 0x7F ||
+        (size == 2 && first == 0xC2 && static_cast<unsigned char>(text[1]) < 0xA0);
     shown += size == 0 || is_control ? "?" : text.substr(0, size);
     text.remove_prefix(size == 0 ? 1 : size);
   }
