@@ -136,7 +136,6 @@ WebSocketReader::Result WebSocketReader::ParseClose(std::string_view payload) {
     return Fail(WebSocketCode::kBadPayload, "not UTF-8");
   }
   // Codes from 3000 up are application-defined and have no enumerator.
-  // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange)
   const auto named = static_cast<WebSocketCode>(code);
   return {.kind = Kind::kClose, .code = named, .reason = payload.substr(2)};
 }

@@ -107,9 +107,10 @@ AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& read
 
 AdminAction MakeRules(const ActionRequest& request, ParameterReader& reader,
                       const RulesRequest& parsed) {
-  if (parsed.symbol != nullptr) {
-    CheckMaxPosition(request, reader, parsed.rules, parsed.symbol->filters.limits.max_position);
+  if (parsed.symbol == nullptr) {
+    return {};
   }
+  CheckMaxPosition(request, reader, parsed.rules, parsed.symbol->filters.limits.max_position);
   if (reader.failed()) {
     return {};
   }

@@ -35,8 +35,6 @@ using ReadCluster = std::function<Status(const VenueContext& context, const std:
 void ReadsClusters(const AdminBuilder& build, CLI::App& command, const ReadCluster& read) {
   const auto only = std::make_shared<std::string>();
   command.add_option("--cluster", *only, "Only this cluster; default at a Coordinator: all");
-  // The analyzer loses track of the nested function objects.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
   build.CallsVenue(command, [only, read](const VenueContext& context) {
     int exit_code = 0;
     const auto clusters = only->empty() ? context.venue.clusters : std::vector{*only};

@@ -97,6 +97,7 @@ std::uint32_t CustomerShare::MessageCost() const {
     sessions += count.load(std::memory_order_relaxed);
   }
   const std::uint64_t step = kSessionsPerMessage * factor_;
+  // NOLINTNEXTLINE(clang-analyzer-core.DivideZero): the factor is at least 1
   return sessions < step ? 1 : 1 + static_cast<std::uint32_t>(sessions / step);
 }
 

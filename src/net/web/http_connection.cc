@@ -158,10 +158,8 @@ void HttpConnection::OnDeadline(std::int64_t) {
 
 // The connections that share a body each count their part of it.
 std::size_t HttpConnection::BacklogBytes() const {
-  return unsent_body_ == nullptr
-             ? 0
-             : unsent_front_.size() +
-                   unsent_body_->size() / static_cast<std::size_t>(unsent_body_.use_count());
+  const auto owners = static_cast<std::size_t>(unsent_body_.use_count());
+  return owners == 0 ? 0 : unsent_front_.size() + unsent_body_->size() / owners;
 }
 
 void HttpConnection::OnClose() {

@@ -86,8 +86,6 @@ std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
       {"cluster", "heal", setting::Flag(config.heals)},
       {"cluster", "tick_interval_ms", milliseconds(config.tick_interval_ns, 1, 1'000)},
   };
-  // See the note in KeysOf.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
 std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
@@ -107,8 +105,6 @@ std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
        setting::Number(0, 3'600,
                        [&config](std::int64_t value) { config.standby_lease_seconds = value; })},
   };
-  // See the note in KeysOf.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
 std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
@@ -139,8 +135,6 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
        count(binary.max_connections_per_address, 1, 1'000'000)},
       {"limits", "binary_messages_per_second", count(binary.max_messages_per_second, 0, kMaxRate)},
   };
-  // See the note in KeysOf.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
 // An order limit that the operator has changed in [limits] holds on all ports, unless [customers]
@@ -290,8 +284,6 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"rings", "events_mib", setting::RingMebibytes(config.event_ring_bytes)},
       {"rings", "stall_limit_ms", scaled(config.event_stall_limit_ns, kNsPerMs, 600'000)},
   };
-  // A false positive: the analyzer does not follow the functions in the list.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
 std::vector<std::string_view> SectionsOf(const std::vector<Key>& keys) {

@@ -214,8 +214,6 @@ void MigrationDriver::CopyRequests(const JobPtr& job, std::uint64_t after, const
   RestParameters parameters;
   parameters.Add("what", "REQUESTS").Add("after", after);
   parameters.Add("since", static_cast<std::uint64_t>(job->copied.position));
-  // The analyzer loses track of the nested lambdas.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
   Read(job, std::move(parameters),
        [this, job, next](const MigrationRows& page, std::span<SymbolPartBytes> parts) {
          for (const SymbolPartBytes& part : parts) {

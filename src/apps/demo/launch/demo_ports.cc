@@ -14,6 +14,9 @@ namespace {
 
 bool CanBindPort(int port, int type) {
   const FileDescriptor probe(socket(AF_INET, type | SOCK_CLOEXEC, 0));
+  if (!probe.IsOpen()) {
+    return false;
+  }
   // The closed connections of an earlier run do not keep a server from listening.
   const int reuses = type == SOCK_STREAM ? 1 : 0;
   setsockopt(probe.get(), SOL_SOCKET, SO_REUSEADDR, &reuses, sizeof(reuses));

@@ -37,7 +37,9 @@ bool InChild(const std::function<Status()>& work) {
     alarm(kLimitSeconds);
     // Java lists the classes that it omits on stdout.
     const FileDescriptor nowhere(open("/dev/null", O_WRONLY | O_CLOEXEC));
-    dup2(nowhere.get(), STDOUT_FILENO);
+    if (nowhere.IsOpen()) {
+      dup2(nowhere.get(), STDOUT_FILENO);
+    }
     const Status done = work();
     if (!done.ok()) {
       LogWarning("aeron", "{}", done.message());
