@@ -61,6 +61,7 @@ list(FILTER tests EXCLUDE REGEX "/recorded_marks_test\\.cc$")  # it needs zlib
 foreach(used base/assert base/crc32c base/os/large_buffer protocol/decimal)
   list(APPEND sources ${root}/src/${used}.cc)
 endforeach()
+set_source_files_properties(${root}/src/base/assert.cc PROPERTIES COMPILE_DEFINITIONS LOCKSTEP_ENGINE_LIBRARY)  # without the logger
 add_library(engine STATIC)
 unity_sources(engine ${sources})
 target_compile_options(engine PRIVATE -O1 -march=armv8-a+crc)
