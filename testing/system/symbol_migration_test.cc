@@ -26,6 +26,13 @@
 namespace lockstep::testing_system {
 namespace {
 
+// A migration waits for as long as its market changes faster than it is copied.
+#if defined(LOCKSTEP_SANITIZE_ADDRESS)
+constexpr int kLoadPerSecond = 40;
+#else
+constexpr int kLoadPerSecond = 200;
+#endif
+
 using ::testing::AnyOf;
 using ::testing::Each;
 using ::testing::ElementsAreArray;
@@ -206,7 +213,7 @@ TEST_F(MigrationTest, KillsNeverLoseOrDuplicateAnOrder) {
     options.accounts.push_back(OptionsOf(key));
   }
   options.symbols = {"BTCUSDT"};
-  options.requests_per_second = 200;
+  options.requests_per_second = kLoadPerSecond;
   std::string error;
   const auto load = OrderLoad::Start(std::move(options), error);
   ASSERT_NE(load, nullptr) << error;
