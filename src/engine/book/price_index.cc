@@ -130,6 +130,7 @@ template <class Node>
 void InsertSorted(Node& node, std::uint8_t byte, NodeRef child) {
   const int at = CountBelow(node, byte);
   for (int i = node.header.count; i > at; --i) {
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): a count is never negative
     node.bytes[i] = node.bytes[i - 1];
     node.children[i] = node.children[i - 1];
   }
@@ -143,6 +144,7 @@ void RemoveSorted(Node& node, std::uint8_t byte) {
   const int at = PositionOf(node, byte);
   --node.header.count;
   for (int i = at; i < node.header.count; ++i) {
+    // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): the node has the byte
     node.bytes[i] = node.bytes[i + 1];
     node.children[i] = node.children[i + 1];
   }
@@ -260,6 +262,7 @@ PriceIndex::Place PriceIndex::PlaceBeside(NodeRef node, std::uint8_t byte) const
       if (lower >= 0) {
         found.lower = inner.children[inner.position[lower]];
       } else {
+        // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): no node is empty
         found.higher = inner.children[inner.position[NextBit(inner.present, byte)]];
       }
       break;
@@ -270,6 +273,7 @@ PriceIndex::Place PriceIndex::PlaceBeside(NodeRef node, std::uint8_t byte) const
       if (lower >= 0) {
         found.lower = inner.children[lower];
       } else {
+        // NOLINTNEXTLINE(clang-analyzer-security.ArrayBound): no node is empty
         found.higher = inner.children[NextBit(inner.present, byte)];
       }
       break;

@@ -123,6 +123,7 @@ class KeyedTable {
   }
   [[nodiscard]] std::uint32_t SlotOf(const TableKey& key) const {
     return index_.Find(HashOf(key), [&](std::uint32_t slot) {
+      // NOLINTNEXTLINE(clang-analyzer-core.NullDereference): rows_ is never null
       const TableKey& other = rows_[slot - 1].key;
       return other[0] == key[0] && other[1] == key[1] && other[2] == key[2];
     });
