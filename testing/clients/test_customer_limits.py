@@ -99,8 +99,8 @@ def test_all_ports_and_sub_accounts_share_one_order_limit(tmp_path: Path) -> Non
 def test_orders_that_never_trade_use_up_the_free_commands_and_a_fill_renews_them(tmp_path: Path) -> None:
     with start(tmp_path, "[customers]\nfree_commands_per_day = 20\n") as exchange:
         maker = exchange.rest("maker")
-        answers = [signed(maker, "POST", "/api/v3/order", **BID).json() for _ in range(22)]
-        assert answers[-1]["code"] == -1008
+        answers = [signed(maker, "POST", "/api/v3/order", **BID).json() for _ in range(21)]
+        assert [answer.get("code") for answer in answers] == [None] * 20 + [-1008]
         with BinaryClient(exchange.binary_address, exchange.keys["maker"]) as client:
             assert error_of(client.ask(binary_bid())[-1]) == "BACK_PRESSURED"
         with exchange.session("maker") as session:

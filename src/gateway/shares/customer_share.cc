@@ -40,6 +40,7 @@ constexpr std::uint64_t kSessionsPerMessage = 16;
 constexpr std::uint32_t kPaidFillEarns = 1'000;
 constexpr std::uint32_t kTransferCost = 32;
 constexpr std::uint32_t kUnfundedCost = 16;
+constexpr std::uint32_t kMaxFreeCommandDebt = 200;
 // A funds check is this word, with which no query starts, then the main account and its sub-accounts.
 constexpr std::uint64_t kFundsCheckMark = UINT64_MAX;
 // How long the result of a check is used. A deposit must count soon.
@@ -74,7 +75,7 @@ CustomerShare::Budget::Budget(const CustomerLimits& limits, std::uint64_t factor
       overdraft(OverdraftPerSecond(limits) * factor, OverdraftPerSecond(limits) * factor),
       minimum(kMinimumPerSecond * factor, kMinimumBurst * factor),
       free_commands(limits.free_commands_per_day * factor, limits.free_commands_per_day * factor,
-                    kNsPerDay) {}
+                    kNsPerDay, kMaxFreeCommandDebt) {}
 
 CustomerShare::CustomerShare(CustomerShares& all, std::uint64_t factor, AccountId main_account)
     : all_(all),

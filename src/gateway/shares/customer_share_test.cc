@@ -305,6 +305,22 @@ TEST(CustomerShareTest, CommandsThatStoreRowsHaveADailyShare) {
   EXPECT_EQ(node.Fill<sbe::TransferOut>(10), 40);
 }
 
+TEST(CustomerShareTest, ASmallDailyShareRefillsAtItsOwnRate) {
+  SharedNode node({.free_commands_per_day = 24});
+  node.Unfunded(20);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(10), 24);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(20), 2);
+  int funded = 0;
+  int unfunded = 0;
+  for (int minute = 1; minute <= 24 * 60; ++minute) {
+    node.clock.AdvanceNs(60 * kNsPerSecond);
+    funded += node.Fill<sbe::NewOrder>(10);
+    unfunded += node.Fill<sbe::NewOrder>(20);
+    ASSERT_EQ(funded, minute / 60);
+  }
+  EXPECT_EQ(unfunded, 1);  // at 16 each
+}
+
 TEST(CustomerShareTest, AFillWithAFeeEarnsFreeCommandsAndATransferCostsSome) {
   SharedNode node({.free_commands_per_day = 2'000});
   FreeCommandMeter meter;

@@ -19,15 +19,17 @@ class SharedBucket {
   static constexpr std::int64_t kStepNs = 50 * kNsPerMs;
   static constexpr std::int64_t kMaxDebtNs = 5 * kNsPerSecond;
 
-  // A rate of 0 means no limit.
-  SharedBucket(std::uint64_t rate, std::uint64_t burst, std::int64_t period_ns = kNsPerSecond)
+  // A rate of 0 means no limit. A debt beyond both kMaxDebtNs and `max_debt` tokens is forgiven.
+  SharedBucket(std::uint64_t rate, std::uint64_t burst, std::int64_t period_ns = kNsPerSecond,
+               std::uint32_t max_debt = 0)
       : token_ns_(rate == 0 ? 0 : period_ns / static_cast<std::int64_t>(rate)),
         burst_ns_(token_ns_ * static_cast<std::int64_t>(burst)),
-        max_debt_ns_(std::max(kMaxDebtNs, period_ns / 1'000)) {}
+        max_debt_ns_(std::max(kMaxDebtNs, token_ns_ * max_debt)) {}
 
+  // Whether at least one whole token is left.
   [[nodiscard]] bool HasTokens(std::int64_t now_ns) const {
     return token_ns_ == 0 ||
-           full_at_ns_.load(std::memory_order_relaxed) - StepOf(now_ns) < burst_ns_;
+           full_at_ns_.load(std::memory_order_relaxed) - StepOf(now_ns) + token_ns_ <= burst_ns_;
   }
 
   void Take(std::uint32_t tokens, std::int64_t now_ns) {
