@@ -17,12 +17,20 @@ void TakeList(PlainReader& reader, std::vector<Number>& numbers) {
   reader.TakeInto(std::as_writable_bytes(std::span(numbers)));
 }
 
+// A repair has no accounts, and sends `previous` in their place, where a service of 0.4 ignores it.
+std::vector<std::uint64_t> AccountsField(const GatewayReport& report) {
+  if (report.previous == FeedPosition()) {
+    return report.accounts;
+  }
+  return {report.previous.store_version, report.previous.store_commit};
+}
+
 }  // namespace
 
 std::vector<std::byte> EncodeReport(const GatewayReport& report) {
   std::vector<std::byte> bytes;
   AppendNumber(bytes, report.kind);
-  AppendList(bytes, report.accounts);
+  AppendList(bytes, AccountsField(report));
   AppendFeedPosition(bytes, report.known);
   AppendNumber(bytes, report.contact_ms);
   AppendNumber(bytes, report.last_account);
@@ -49,6 +57,10 @@ std::optional<GatewayReport> DecodeReport(std::span<const std::byte> bytes) {
   }
   const bool is_valid = reader.ok() && reader.AtEnd() &&
                         report.accounts.size() + report.changes.size() <= GatewayReport::kMaxItems;
+  if (report.kind == GatewayReport::Kind::kRepair && report.accounts.size() == 2) {
+    report.previous = {.store_version = report.accounts[0], .store_commit = report.accounts[1]};
+    report.accounts.clear();
+  }
   return is_valid ? std::optional(report) : std::nullopt;
 }
 

@@ -17,6 +17,8 @@ namespace lockstep {
 struct GatewayReport {
   // Keeps a report within one request, even if each key has the longest IP allowlist.
   static constexpr std::size_t kMaxItems = 40;
+  // In a repair, `previous` takes the place of two items.
+  static constexpr std::size_t kMaxChanges = kMaxItems - 2;
 
   enum class Kind : std::uint8_t {
     kReserve = 1,    // give `accounts` to no user, unless they are issued already
@@ -32,6 +34,9 @@ struct GatewayReport {
   std::uint64_t last_account = 0;  // the highest id that it knows
   std::vector<KeyChange> changes = {};
   std::uint64_t id = 0;  // random; a repeated report has no effect
+  // The store's position after this repair's previous report. A store with another history
+  // refuses the report, so that one store gets all changes. Only the store's fields are sent.
+  FeedPosition previous = {};
 };
 
 struct ReportResponse {

@@ -253,7 +253,8 @@ Result<FeedPosition> KeyFeed::RepairStore() {
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lost, FindLostChanges(first));
   for (std::span rest(lost); !rest.empty(); rest = rest.subspan(report.changes.size())) {
-    const auto page = rest.first(std::min(rest.size(), GatewayReport::kMaxItems));
+    const auto page = rest.first(std::min(rest.size(), GatewayReport::kMaxChanges));
+    report.previous = response->position;
     report.changes.assign(page.begin(), page.end());
     randombytes_buf(&report.id, sizeof(report.id));
     response = source_->Report(report);
@@ -261,7 +262,8 @@ Result<FeedPosition> KeyFeed::RepairStore() {
       return std::unexpected(response.error());
     }
   }
-  // The store that was compared must be the one that has taken all reports.
+  // The store that was compared must be the one that has taken all reports. A service of 0.4 does
+  // not check that.
   const auto check = source_->Fetch({.version = response->position.version,
                                      .store_version = first.store_version,
                                      .store_commit = first.store_commit},

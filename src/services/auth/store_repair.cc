@@ -353,11 +353,22 @@ Result<bool> HasGoneBack(RecordStore& store, const FeedPosition& known) {
   return has_forgotten ? Result<bool>(!*has_forgotten) : has_forgotten;
 }
 
+Status CheckHistory(RecordStore& store, const FeedPosition& previous) {
+  if (previous == FeedPosition()) {
+    return Status::Ok();
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const bool was_at, store.WasAt({.version = previous.store_version,
+                                                            .commit = previous.store_commit}));
+  return was_at ? Status::Ok()
+                : Status(StatusCode::kUnavailable, "another store has taken the previous report");
+}
+
 }  // namespace
 
 Result<ReportResponse> TakeReport(Vault& vault, const GatewayReport& report) {
   ReportResponse response;
   if (report.kind == GatewayReport::Kind::kRepair) {
+    LOCKSTEP_RETURN_IF_ERROR(CheckHistory(vault.store(), report.previous));
     LOCKSTEP_ASSIGN_OR_RETURN(const auto has_gone_back, HasGoneBack(vault.store(), report.known));
     response.has_gone_back = has_gone_back;
     LOCKSTEP_RETURN_IF_ERROR(Repair(vault, report, has_gone_back).Run());

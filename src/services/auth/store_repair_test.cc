@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -159,7 +160,7 @@ class StrayingSource final : public KeySource {
     return Next().Fetch(known, wait_ms);
   }
   Result<ReportResponse> Report(const GatewayReport& report) override {
-    return Next().Report(report);
+    return Next().Report(DecodeReport(EncodeReport(report)).value());
   }
 
  private:
@@ -182,9 +183,12 @@ class StrayingSource final : public KeySource {
 class TwoSitesTest : public StoreRepairTest, public testing::WithParamInterface<int> {};
 
 TEST_P(TwoSitesTest, ARevocationOutlastsARequestThatReachesTheOldSite) {
-  const std::string revoked = NewKey("alice");
+  std::vector<std::string> revoked(GatewayReport::kMaxItems + 1);  // for two reports
+  std::ranges::generate(revoked, [this] { return NewKey("alice"); });
   BackUp();
-  ASSERT_TRUE(keys().Revoke(caller_, "alice", revoked));
+  for (const std::string& key : revoked) {
+    ASSERT_TRUE(keys().Revoke(caller_, "alice", key));
+  }
   service_.reset();
   std::filesystem::copy(directory_.path(), elsewhere_.Path("old"));
   const auto old_site =
@@ -196,12 +200,13 @@ TEST_P(TwoSitesTest, ARevocationOutlastsARequestThatReachesTheOldSite) {
   Start(std::make_unique<StrayingSource>(service_->feed(), old_site->feed(), GetParam(), done));
   done.get_future().wait();
   gateway_.reset();
-  EXPECT_EQ(Connect().Find(revoked), nullptr);
+  const KeyStore& known = Connect();
+  EXPECT_EQ(std::ranges::count_if(revoked, [&](const auto& key) { return !!known.Find(key); }), 0);
   EXPECT_THAT(Log(), testing::HasSubstr("REVOKE_KEY"));
 }
 
-// A repair takes seven requests.
-INSTANTIATE_TEST_SUITE_P(Request, TwoSitesTest, testing::Range(1, 8));
+// This repair takes eight requests.
+INSTANTIATE_TEST_SUITE_P(Request, TwoSitesTest, testing::Range(1, 9));
 
 TEST_F(StoreRepairTest, NoKeyOfARevivedSessionOrPasswordOutlastsTheRepair) {
   NewUser("bob");
