@@ -10,16 +10,21 @@ import sqlite3
 GROWS = {
     # The operator's history: audit logs, and the candles, which outlast keep_seconds.
     (r"/audit(\.log|/)", "bytes"): 8192,
-    (r"/history/N\.sst|store/bases/", "bytes"): 8192,
+    (r"/history/N\.sst", "bytes"): 8192,
     (r"/history/N\.sst", "files"): 1,
+    # The backup store keeps up to three base backups, each with the files of history.
+    (r"store/bases/N\.N\.N", "bytes"): 3 * 8192,
+    (r"store/bases/N\.N\.N", "files"): 3,
+    (r"store/bases/N\.json", "bytes"): 3 * 128,
     # The revocations of an API key and of a signing key, which no restore may undo. The store also has its newest 21,000 audit lines.
     (r"/keys\.copy", "bytes"): 1024,
     (r"auth\.db records", "rows"): 8,
     (r"auth\.db$", "bytes"): 8192,
-    # These have limits that ten years at this pace do not reach: a million commits, 4 MiB, and 64 MiB.
+    # These have limits that ten years at this pace do not reach: a million commits, 4 MiB, 64 MiB, and 256 runs of 88 bytes.
     (r"\.db commits", "rows"): 8,
     (r"\.db-wal", "bytes"): 128 << 10,
     (r"/history/MANIFEST", "bytes"): 1024,
+    (r"/N\.snapshot", "bytes"): 512,
 }
 # How far a size may drift, by its unit.
 SLACK = {"bytes": 4096, "files": 0, "rows": 0, "slots": 0, "threads": 0, "descriptors": 2, "mappings": 16, "KiB": 1024}
