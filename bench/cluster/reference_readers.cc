@@ -7,6 +7,7 @@
 #include "base/ascii.h"
 #include "base/clock.h"
 #include "base/time_units.h"
+#include "bench/common/bench_cluster.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "net/client/blocking_socket.h"

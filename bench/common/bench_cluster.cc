@@ -5,7 +5,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
-#include <utility>
 
 #include "base/clock.h"
 #include "base/os/program_folder.h"

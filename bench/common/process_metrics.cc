@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <charconv>
 #include <cstddef>
-#include <expected>
 #include <map>
 #include <string>
 #include <string_view>

@@ -1,7 +1,6 @@
 #include "protocol/decimal.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <cstddef>
 #include <cstring>

@@ -1,6 +1,7 @@
 #include "testing/launch/local_cluster.h"
 
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,6 @@
 #include "testing/model/model_engine.h"
 
 #include <algorithm>
-#include <cstring>
 #include <optional>
 #include <utility>
 

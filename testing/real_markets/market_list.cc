@@ -1,7 +1,6 @@
 #include "testing/real_markets/market_list.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <fstream>
 #include <map>
 #include <sstream>

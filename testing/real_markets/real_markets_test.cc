@@ -10,7 +10,6 @@
 #include <random>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "admin/actions/ceilings.h"
 #include "admin/actions/scale_proposal.h"

@@ -1,10 +1,10 @@
 // The SDK against an exchange that is reachable only through its HTTP port, over TLS.
 #include <gtest/gtest.h>
+#include <stdlib.h>
 
 #include <atomic>
 #include <chrono>
 #include <cstdint>
-#include <cstdlib>
 #include <filesystem>
 #include <future>
 #include <memory>

@@ -2,8 +2,8 @@
 // it, keeps the evidence and heals itself. If the settings forbid healing, the node stays down.
 
 #include <gtest/gtest.h>
+#include <stdlib.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <string>
 

@@ -2,7 +2,6 @@
 // docs/operate/ledger.md.
 #include <CLI/CLI.hpp>
 #include <chrono>
-#include <cstdint>
 #include <cstdio>
 #include <functional>
 #include <memory>
@@ -19,7 +18,6 @@
 #include "apps/common/command_error.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
-#include "base/strings.h"
 #include "client/rest/rest_request.h"
 
 namespace lockstep {

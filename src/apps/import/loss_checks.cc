@@ -11,7 +11,6 @@
 
 #include "apps/import/import_checks.h"
 #include "base/ascii.h"
-#include "protocol/custody.h"
 
 namespace lockstep {
 namespace {

@@ -1,9 +1,7 @@
 #include "engine/commands/restrictions.h"
 
-#include "engine/book/symbol.h"
 #include "engine/state/custody_tables.h"
 #include "lockstep_sbe/AccountStatus.h"
-#include "protocol/contracts.h"
 
 namespace lockstep {
 

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "base/os/numeric_host.h"
-#include "base/threads/thread_kind.h"
 
 namespace lockstep {
 namespace {

@@ -1,7 +1,5 @@
 #include "node/services/node_udp_feed.h"
 
-#include <utility>
-
 #include "base/logging.h"
 #include "base/os/posix_file.h"
 

@@ -8,7 +8,6 @@
 #include "base/os/text_file.h"
 #include "base/strings.h"
 #include "protocol/rules.h"
-#include "sequencer/aeron/recording/log_base.h"
 
 namespace lockstep {
 namespace {

@@ -2,9 +2,7 @@
 
 #include <fcntl.h>
 
-#include <expected>
 #include <memory>
-#include <utility>
 
 #include "base/event_sink.h"
 #include "base/os/data_directory.h"

@@ -13,7 +13,6 @@
 
 #include "base/clock.h"
 #include "base/time_units.h"
-#include "client/credentials.h"
 #include "client/rest/rest_client.h"
 #include "lockstep/events.h"
 #include "protocol/events/event_route.h"

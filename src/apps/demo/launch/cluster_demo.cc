@@ -1,9 +1,9 @@
 #include "apps/demo/launch/cluster_demo.h"
 
 #include <fmt/format.h>
+#include <signal.h>
 
 #include <chrono>
-#include <csignal>
 #include <cstdio>
 #include <map>
 #include <optional>

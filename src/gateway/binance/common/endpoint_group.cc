@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "base/strong_id.h"
 #include "gateway/api/api_call.h"

@@ -1,7 +1,6 @@
 #include "gateway/binance/futures/futures_market_endpoints.h"
 
 #include <array>
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string_view>

@@ -1,6 +1,5 @@
 #include "gateway/binance/wallet/statement_endpoints.h"
 
-#include <cstddef>
 #include <string>
 #include <utility>
 

@@ -4,7 +4,6 @@
 
 #include <array>
 #include <cctype>
-#include <cstddef>
 #include <ctime>
 #include <span>
 

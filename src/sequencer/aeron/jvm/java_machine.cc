@@ -3,7 +3,6 @@
 #include <dlfcn.h>
 #include <sys/resource.h>
 
-#include <cstdlib>
 #include <filesystem>
 
 #include "base/assert.h"

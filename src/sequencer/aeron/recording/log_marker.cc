@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 
-#include <expected>
 #include <span>
 #include <type_traits>
 

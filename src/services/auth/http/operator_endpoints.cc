@@ -1,5 +1,4 @@
 // The HTTP endpoints with which operators look up, reset and import customers, and grant permissions.
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <expected>
