@@ -15,7 +15,9 @@
 #include <string>
 #include <string_view>
 
+#include "base/status.h"
 #include "sequencer/aeron/recording/recording_reader.h"
+#include "sequencer/members/node_status.h"
 #include "testing/faults/failing_calls.h"
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
@@ -108,13 +110,37 @@ TEST_F(DamageTest, RecoversFromAFlippedBitInTheTimeOfAnEntry) {
 
 TEST_F(DamageTest, RecoversFromALogThatCannotBeRead) {
   StartTraders(25);
-  const auto log = KillAndFind("archive/0-0.rec").value_or("");
-  ASSERT_TRUE(calls().Begin(FailingCalls::kReads, log).ok());
-  Start(kNode);
-  AwaitLine("0-0.rec: pread: Input/output error");
-  calls().End();  // the copy gets other sectors
-  AwaitCompleteLogs();
+  for (const std::string name : {"archive/0-0.rec", "cluster/log-marker"}) {
+    ASSERT_TRUE(calls().Begin(FailingCalls::kReads, KillAndFind(name).value_or("")).ok());
+    Start(kNode);
+    AwaitLine(fmt::format("another node's, because {}/{}: pread: Input/output error",
+                          cluster().data_directory(kNode), name));
+    calls().End();  // healing only renames the file, and the copy gets other sectors
+    ASSERT_NO_FATAL_FAILURE(AwaitCompleteLogs());
+  }
   AwaitLine("heal: this node now has the data of member");
+  StopAndCompare();
+}
+
+TEST_F(DamageTest, RecoversFromAHistoryThatCannotBeRead) {
+  StartTraders(25);
+  const auto write_ahead_log = KillAndFind("history/0").value_or("");
+  ASSERT_EQ(write_ahead_log.extension(), ".log");
+  // RocksDB reads it with stdio, which FailingCalls cannot reach. Reading address 0 also gives EIO.
+  std::filesystem::remove(write_ahead_log);
+  std::filesystem::create_symlink("/proc/self/mem", write_ahead_log);
+  ASSERT_NO_FATAL_FAILURE(Rejoin());
+  AwaitLine(".log: Input/output error");
+
+  // That start has rebuilt history, and a further one writes a table file.
+  ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
+  cluster().Kill(kNode);
+  ASSERT_NO_FATAL_FAILURE(Rejoin());
+  ASSERT_TRUE(calls().Begin(FailingCalls::kReads, KillAndFind(".sst").value_or("")).ok());
+  Start(kNode);
+  AwaitLine(".sst: Input/output error");
+  calls().End();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 

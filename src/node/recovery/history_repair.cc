@@ -3,14 +3,19 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
+#include <optional>
+#include <string>
 #include <system_error>
 #include <vector>
 
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
+#include "base/status.h"
 #include "history/store/store.h"
+#include "node/config/exchange_config.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/log_guard.h"
 #include "sequencer/journal/segment.h"
@@ -18,6 +23,19 @@
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
+namespace {
+
+// Whether a file is missing, or has a block that cannot be read. Only RocksDB's message tells that
+// from a failed write, which leaves history intact.
+bool HasLostAFile(const Status& reason) {
+  const std::string& text = reason.message();
+  const bool is_read = text.contains("While reading") || text.contains("While pread");
+  return reason.code() == StatusCode::kIoError &&
+         (text.contains("No such file or directory") ||
+          (is_read && text.contains("Input/output error")));
+}
+
+}  // namespace
 
 Status SetHistoryAside(const std::string& data_directory) {
   const std::string from = data_part::kHistory.In(data_directory);
@@ -61,9 +79,7 @@ std::optional<std::int64_t> LogStartOf(const ExchangeConfig& config) {
 }
 
 bool MayDiscardHistory(const ExchangeConfig& config, const Status& reason) {
-  const bool is_damaged = reason.code() == StatusCode::kCorruption ||
-                          (reason.code() == StatusCode::kIoError &&
-                           reason.message().contains("No such file or directory"));
+  const bool is_damaged = reason.code() == StatusCode::kCorruption || HasLostAFile(reason);
   return is_damaged && ((config.members.size() > 1 && config.heals) || LogStartOf(config) == 0);
 }
 

@@ -190,7 +190,7 @@ Status HealIfDue(const ExchangeConfig& config) {
     record->due.clear();
     return WriteHealRecord(data, *record);
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto end, RecordedEnd(data));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto end, RecordedEnd(data, UnreadableFrame::kIsTheLast));
   LogWarning("heal", "this node is replacing its data with another node's, because {}",
              record->due);
   return Healer(

@@ -115,7 +115,9 @@ Status AeronSequencer::OpenLog() {
     consensus_.PublishLogState(*state);
     return Status::Ok();
   }
-  if (state.error().code() == StatusCode::kCorruption) {
+  // The guard has synced before it reads, so a failed read means a bad sector.
+  if (state.error().code() == StatusCode::kCorruption ||
+      state.error().message().ends_with("pread: Input/output error")) {
     ReportDamage(options_, state.error().message());
   }
   return state.error();

@@ -35,15 +35,21 @@ std::int64_t PositionOf(const std::filesystem::path& file) {
 }
 
 // The file holds consecutive frames, each starting with its length, and then zeros.
-Result<std::int64_t> BytesOfFrames(const std::string& path) {
+Result<std::int64_t> BytesOfFrames(const std::string& path, UnreadableFrame unreadable) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   for (std::int64_t end = 0;;) {
     std::array<std::byte, 8> bytes{};  // length, version, flags, type
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, bytes, end));
+    const auto got = ReadAt(file.get(), path, bytes, end);
+    if (!got && unreadable == UnreadableFrame::kIsTheLast) {
+      return end + kFrameAlignment;
+    }
+    if (!got) {
+      return std::unexpected(got.error());
+    }
     std::int32_t length = 0;
     std::memcpy(&length, bytes.data(), sizeof(length));
     const bool is_padding = bytes[6] == std::byte{0};
-    if (got < bytes.size() || length <= 0 || (length > kMaxFrameBytes && !is_padding)) {
+    if (*got < bytes.size() || length <= 0 || (length > kMaxFrameBytes && !is_padding)) {
       return end;
     }
     end += (length + kFrameAlignment - 1) / kFrameAlignment * kFrameAlignment;
@@ -52,7 +58,7 @@ Result<std::int64_t> BytesOfFrames(const std::string& path) {
 
 }  // namespace
 
-Result<std::int64_t> RecordedEnd(const std::string& data_directory) {
+Result<std::int64_t> RecordedEnd(const std::string& data_directory, UnreadableFrame unreadable) {
   const auto base = ReadLogBase(data_directory);
   if (!base) {
     return base;
@@ -67,7 +73,7 @@ Result<std::int64_t> RecordedEnd(const std::string& data_directory) {
     if (position < 0 || position + static_cast<std::int64_t>(file->file_size(error)) <= end) {
       continue;
     }
-    const auto bytes = BytesOfFrames(file->path().string());
+    const auto bytes = BytesOfFrames(file->path().string(), unreadable);
     if (!bytes) {
       return bytes;
     }

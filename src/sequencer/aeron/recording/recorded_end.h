@@ -11,9 +11,13 @@
 
 namespace lockstep {
 
+// With kIsTheLast, later frames are not counted, as after a frame whose length is damaged.
+enum class UnreadableFrame : std::uint8_t { kIsAnError, kIsTheLast };
+
 // Returns a log position, including the log base. It is never before the last entry that this node
 // acknowledged, because a torn frame at the end counts as complete. kCorruption: the log-base file
 // is invalid. kIoError.
-[[nodiscard]] Result<std::int64_t> RecordedEnd(const std::string& data_directory);
+[[nodiscard]] Result<std::int64_t> RecordedEnd(
+    const std::string& data_directory, UnreadableFrame unreadable = UnreadableFrame::kIsAnError);
 
 }  // namespace lockstep
