@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Builds the exchange of deploy/layout.toml as docs/operate/production.md says, with the real package on booted hosts, and changes it under load.
 
-PACKAGES names the directory with the .deb files. LOCKSTEP_LAYOUT_FULL adds a cluster and rotates every secret."""
+PACKAGES names the directory with the .deb files. LOCKSTEP_LAYOUT_FULL adds a cluster and rotates every secret.
+It also slows the heartbeats, unless LOCKSTEP_SHIPPED_TIMEOUTS is set."""
 
 import os
 import re
@@ -19,6 +20,9 @@ from production_site import CREATE, INSTALL, PASSWORD, TRADE, Site, commands, pr
 IS_FULL = "LOCKSTEP_LAYOUT_FULL" in os.environ
 WHOLE = "The whole exchange"
 MAX_WAIT_S = 5
+# At the shipped rate, the heartbeats of twelve nodes and their tunnels can fill two cores, and orders then wait for elections.
+SLOW_HEARTBEATS = "settings.cluster = { heartbeat_timeout_ms = 1000, heartbeat_interval_ms = 100, election_timeout_ms = 200 }\n"
+TIMEOUTS = SLOW_HEARTBEATS if IS_FULL and "LOCKSTEP_SHIPPED_TIMEOUTS" not in os.environ else ""
 setUpModule = prepare_site
 
 
@@ -91,7 +95,7 @@ class WholeExchange(ChangingSite):
         self.hosts = {host.number: host for host in (*self.members, self.fourth, *map(self.boot, range(5, 11)))}
         # These hosts reach no other venue.
         layout = re.sub(r'source = "[^"]*"', 'source = "file:/etc/prices.csv"', (ROOT / "deploy/layout.toml").read_text())
-        self.operator.path("layout.toml").write_text(layout)
+        self.operator.path("layout.toml").write_text(layout.replace("members = ", f"{TIMEOUTS}members = "))
         self.operate(commands(WHOLE))
         for host in self.hosts.values():
             host.run("cat >/etc/prices.csv", "time,price\n1777636800,60000\n1777736800,60000\n")
@@ -135,7 +139,7 @@ class WholeExchange(ChangingSite):
         for number in (11, 12, 13):
             self.new_host(number)
         self.edit('cluster = "B"', 'cluster = "D"')
-        self.edit('name = "C"', 'name = "D"\nmembers = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]\n[[clusters]]\nname = "C"')
+        self.edit('name = "C"', f'name = "D"\n{TIMEOUTS}members = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]\n[[clusters]]\nname = "C"')
         self.apply_under_load("a cluster is added, and ETHUSDT migrates to it")
         self.assertRegex(self.request(self.members[0], "/coordinator/v1/map", 8060), r'"ETHUSDT"[^}]*"cluster":"D"')
 
