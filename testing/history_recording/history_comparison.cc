@@ -3,13 +3,25 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <future>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
+
+#include "base/status.h"
+#include "base/strong_id.h"
+#include "history/api/history.h"
+#include "history/history_recorder.h"
+#include "protocol/candle.h"
+#include "testing/history_recording/naive_history.h"
 
 namespace lockstep {
 namespace {
@@ -27,7 +39,7 @@ void AskAndWait(const std::function<void(const Query&)>& ask, const Query& query
     query(view);
     done->set_value();
   });
-  ASSERT_EQ(answered.wait_for(std::chrono::seconds(120)), std::future_status::ready);
+  answered.wait();  // without a deadline, because the query uses the caller's variables
 }
 
 // A lookup by client order id finds only the last order with that id, and only if the order still

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -16,7 +18,13 @@
 
 #include "base/time_units.h"
 #include "gateway/streams/stream_sessions.h"
+#include "market_data/feed.h"
+#include "market_data/stream_feed.h"
+#include "net/web/route_table.h"
+#include "net/web/web_counters.h"
+#include "net/web/web_limits.h"
 #include "net/web/web_server.h"
+#include "net/web_handler.h"
 #include "testing/support/crowd.h"
 #include "testing/support/raw_connection.h"
 #include "testing/support/test_port.h"
@@ -177,7 +185,7 @@ TEST_F(HostileTest, TenThousandPartialBodiesStayWithinTheMemoryLimit) {
 }
 
 TEST_F(HostileTest, TenThousandSubscribersGetOneMessage) {
-  Start();
+  Start({.pong_timeout_ns = kNsPerHour});  // the crowd sends no pongs
   const std::int64_t before = ResidentBytes();
   const Probe probe(port());
   Crowd crowd(port(), kCrowd, "websocket");
