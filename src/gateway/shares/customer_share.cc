@@ -40,6 +40,7 @@ constexpr std::uint64_t kSessionsPerMessage = 16;
 constexpr std::uint32_t kPaidFillEarns = 1'000;
 constexpr std::uint32_t kTransferCost = 32;
 constexpr std::uint32_t kUnfundedCost = 16;
+// A larger debt is forgiven, so that a customer waits at most 86 s at the shipped rate.
 constexpr std::uint32_t kMaxFreeCommandDebt = 200;
 // A funds check is this word, with which no query starts, then the main account and its sub-accounts.
 constexpr std::uint64_t kFundsCheckMark = UINT64_MAX;

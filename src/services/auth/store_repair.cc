@@ -5,24 +5,30 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "auth/crypto/ed25519.h"
+#include "auth/feed/gateway_report.h"
 #include "auth/feed/key_change.h"
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
 #include "base/assert.h"
 #include "base/hex.h"
 #include "base/logging.h"
+#include "base/status.h"
 #include "base/time_units.h"
 #include "net/address_list.h"
 #include "protocol/timeline/continuity_guards.h"
 #include "services/auth/account_owners.h"
 #include "services/auth/action.h"
+#include "services/auth/auth_error.h"
 #include "services/auth/key_service.h"
 #include "services/auth/user_changes.h"
 #include "services/auth/user_records.h"
 #include "services/auth/user_roles.h"
+#include "services/auth/vault.h"
+#include "services/store/record_store.h"
 
 namespace lockstep {
 namespace {
@@ -353,7 +359,7 @@ Result<bool> HasGoneBack(RecordStore& store, const FeedPosition& known) {
   return has_forgotten ? Result<bool>(!*has_forgotten) : has_forgotten;
 }
 
-Status CheckHistory(RecordStore& store, const FeedPosition& previous) {
+Status CheckSameStore(RecordStore& store, const FeedPosition& previous) {
   if (previous == FeedPosition()) {
     return Status::Ok();
   }
@@ -368,7 +374,7 @@ Status CheckHistory(RecordStore& store, const FeedPosition& previous) {
 Result<ReportResponse> TakeReport(Vault& vault, const GatewayReport& report) {
   ReportResponse response;
   if (report.kind == GatewayReport::Kind::kRepair) {
-    LOCKSTEP_RETURN_IF_ERROR(CheckHistory(vault.store(), report.previous));
+    LOCKSTEP_RETURN_IF_ERROR(CheckSameStore(vault.store(), report.previous));
     LOCKSTEP_ASSIGN_OR_RETURN(const auto has_gone_back, HasGoneBack(vault.store(), report.known));
     response.has_gone_back = has_gone_back;
     LOCKSTEP_RETURN_IF_ERROR(Repair(vault, report, has_gone_back).Run());
