@@ -69,19 +69,27 @@ SurveyedNode AskForStatus(const MemberAddresses& addresses, const RestRequest& r
 
 }  // namespace
 
-std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own) {
-  const std::string token = StatusToken(config);
+std::vector<MemberAddresses> MemberAddressesOf(const ExchangeConfig& config) {
   std::vector<MemberAddresses> addresses;
+  addresses.reserve(config.members.size());
   for (const ClusterMember& member : config.members) {
-    if (with_own || member.id != config.member) {
-      addresses.push_back({.id = member.id,
-                           .rest = member.rest,
-                           .sbe = member.sbe,
-                           .peer = member.peer_port == 0 ? "" : PeerAddressOf(member),
-                           .token = token});
-    }
+    addresses.push_back({.id = member.id,
+                         .rest = member.rest,
+                         .sbe = member.sbe,
+                         .peer = member.peer_port == 0 ? "" : PeerAddressOf(member)});
   }
   return addresses;
+}
+
+std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own) {
+  std::vector<MemberAddresses> members = MemberAddressesOf(config);
+  std::erase_if(members,
+                [&](const MemberAddresses& one) { return !with_own && one.id == config.member; });
+  const std::string token = StatusToken(config);
+  for (MemberAddresses& member : members) {
+    member.token = token;
+  }
+  return members;
 }
 
 bool IsReachedDirectly(const ExchangeConfig& config) {

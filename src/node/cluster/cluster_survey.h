@@ -27,7 +27,9 @@ struct SurveyedNode {
   std::int64_t clock_offset_ns = 0;  // remote minus local clock, ± half a round trip
 };
 
-// The members in the settings, without this node unless `with_own`.
+// All members in the settings, without a token.
+[[nodiscard]] std::vector<MemberAddresses> MemberAddressesOf(const ExchangeConfig& config);
+// The members, without this node unless `with_own`. Reads the secret's file to give them a token.
 [[nodiscard]] std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own);
 // Whether this node's `rest` address is certain to be its own HTTP port.
 [[nodiscard]] bool IsReachedDirectly(const ExchangeConfig& config);

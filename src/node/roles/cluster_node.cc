@@ -307,7 +307,7 @@ NodeStatus ClusterNode::OwnStatus() const {
   status.newest_rules = kNewestRules;
   status.first_rules = rules_.first_rules();
   status.digests = parts_.driver.digest_trail().Recent();
-  status.members = MembersOf(parts_.config, true);
+  status.members = MemberAddressesOf(parts_.config);
   status.pools = OwnPools();
   status.knows_recovery = true;
   // Read the doubt before the log state, because the doubt clears only after the log is complete.

@@ -127,7 +127,7 @@ class StandbyRole final : public ReplicaRole {
     status.rules = parts().driver.rules();
     status.newest_rules = kNewestRules;
     status.digests = parts().driver.digest_trail().Recent();
-    status.members = MembersOf(config_, true);
+    status.members = MemberAddressesOf(config_);
     status.knows_recovery = true;
     status.cluster_id = fmt::format("{:016x}", progress.cluster_id);
     const HistoryRecorder& history = parts().history;
