@@ -43,6 +43,7 @@ class ChangingSite(Site):
     def apply(self):
         planned = self.operator.run("lockstep cluster plan layout.toml")
         done = self.operator.attempt("lockstep cluster apply layout.toml", seconds=3600)
+        self.applied = done.stdout
         print(done.stdout, flush=True)
         self.assertEqual(done.returncode, 0, done.stdout)
         self.assertEqual(*(re.findall(r"^ *\d+\. \S+", output, re.MULTILINE) for output in (planned, done.stdout)))
@@ -136,13 +137,6 @@ class WholeExchange(ChangingSite):
         self.apply_under_load("duties are separated")
         self.assertIn("-9022", self.operator.attempt(fees).stdout)
 
-        for number in (11, 12, 13):
-            self.new_host(number)
-        self.edit('cluster = "B"', 'cluster = "D"')
-        self.edit('name = "C"', f'name = "D"\n{TIMEOUTS}members = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]\n[[clusters]]\nname = "C"')
-        self.apply_under_load("a cluster is added, and ETHUSDT migrates to it")
-        self.assertRegex(self.request(self.members[0], "/coordinator/v1/map", 8060), r'"ETHUSDT"[^}]*"cluster":"D"')
-
         before = self.secrets()
         self.operator.run("cp cluster/service-keys/coordinator old-key")
         old_key = "env $(cat old-key) lockstep --ca cluster/ca.pem admin --http https://192.0.2.1:8060 symbol list --cluster A"
@@ -150,8 +144,16 @@ class WholeExchange(ChangingSite):
         for name in ("certificates", "wireguard", "feed", "services", "backup"):
             self.edit(f"{name} = 1", f"{name} = 2")
             self.apply_under_load(f"{name}: rotated")
+            self.assertGreaterEqual(self.applied.count("steps down first"), 3 if name == "wireguard" else 0)
         self.assertEqual([line for old, new in zip(before, self.secrets(), strict=True) for line in old if line in new], [])
         self.assertIn("-2015", self.operator.attempt(old_key).stdout)
+
+        for number in (11, 12, 13):
+            self.new_host(number)
+        self.edit('cluster = "B"', 'cluster = "D"')
+        self.edit('name = "C"', f'name = "D"\n{TIMEOUTS}members = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]\n[[clusters]]\nname = "C"')
+        self.apply_under_load("a cluster is added, and ETHUSDT migrates to it")
+        self.assertRegex(self.request(self.members[0], "/coordinator/v1/map", 8060), r'"ETHUSDT"[^}]*"cluster":"D"')
         self.assertEqual(self.operator.run("lockstep cluster smoke-test").count("settled"), 4)
 
 

@@ -155,6 +155,13 @@ std::set<std::string> LiveExchange::Serving(const std::vector<PlannedHost>& node
   return serving;
 }
 
+bool LiveExchange::OtherLeads(const std::vector<PlannedHost>& members, const std::string& name) {
+  return std::ranges::any_of(members, [&](const PlannedHost& host) {
+    const auto status = host.name == name ? std::nullopt : StatusOfHost(host);
+    return status && status->takes_commands;
+  });
+}
+
 Status LiveExchange::CheckCopies(const std::vector<PlannedHost>& nodes,
                                  const std::string& secret_file) {
   // A node that waits to join accepts no operator's key yet.
@@ -249,6 +256,15 @@ Status LiveExchange::ReadHome(const std::string& leader, LiveState& live) const 
   return read(AdminEndpointId::kSymbols, [&](JsonReader& row) {
     live.symbol_ids[std::string(row.Text("symbol"))] = row.Number("symbolId");
   });
+}
+
+bool LiveExchange::RequestStepDown(const PlannedHost& host) const {
+  const auto status = StatusOfHost(host);
+  if (!status || !status->takes_commands) {
+    return false;
+  }
+  AdminClient client({host.Url("https", kRestPort)}, key_, {.wait_s = 0});
+  return RequireOk(client.SendToNode(routes::kStepDown)).has_value();
 }
 
 Status LiveExchange::Administer(const Layout& layout, const AdminWords& words) const {

@@ -31,11 +31,15 @@ class LiveExchange {
 
   // The names of the hosts in `nodes`, all of one cluster, that have caught up with the leader.
   [[nodiscard]] static std::set<std::string> Serving(const std::vector<PlannedHost>& nodes);
+  [[nodiscard]] static bool OtherLeads(const std::vector<PlannedHost>& members,
+                                       const std::string& name);
   // While the first node runs alone, fails until all other nodes have copied its data.
   [[nodiscard]] static Status CheckCopies(const std::vector<PlannedHost>& nodes,
                                           const std::string& secret_file);
   // Waits until each cluster of `applied` has a leader. Also asks the hosts that `layout` adds.
   [[nodiscard]] Result<LiveState> Survey(const Layout& applied, const Layout& layout) const;
+  // Asks the host's node to step down, if it leads. Returns whether it has agreed.
+  [[nodiscard]] bool RequestStepDown(const PlannedHost& host) const;
   // Repeats the command until it has taken effect on all clusters, or is refused. A `create` of
   // something that already exists succeeds.
   Status Administer(const Layout& layout, const AdminWords& words) const;

@@ -205,6 +205,9 @@ class Rollout {
     if (step.interrupts_node) {
       LOCKSTEP_RETURN_IF_ERROR(AwaitMajorityWithout(step.host));
     }
+    if (step.cuts_tunnel) {
+      LOCKSTEP_RETURN_IF_ERROR(HandOverLeadership(*layout().FindHost(step.host)));
+    }
     if (step.ends_move) {
       LOCKSTEP_RETURN_IF_ERROR(live_.Await([&] {
         return LiveExchange::CheckCopies(layout().NodesOf(step.bundle.cluster),
@@ -222,6 +225,20 @@ class Rollout {
       LOCKSTEP_RETURN_IF_ERROR(step.ends_move ? AwaitNode(member) : Status::Ok());
     }
     return step.awaits_node ? AwaitNode(*layout().FindHost(step.host)) : Status::Ok();
+  }
+
+  // A leader that is cut off could not answer the orders that it has taken, and their clients would
+  // wait for a timeout.
+  [[nodiscard]] Status HandOverLeadership(const PlannedHost& host) const {
+    if (!live_.RequestStepDown(host)) {
+      return Status::Ok();
+    }
+    fmt::print("     its node leads, and steps down first\n");
+    return live_.Await([&] {
+      return LiveExchange::OtherLeads(layout().MembersOf(host.cluster), host.name)
+                 ? Status::Ok()
+                 : Status(StatusCode::kUnavailable, "no member has taken over from " + host.name);
+    });
   }
 
   // The node starts again in any case: a promotion that was refused leaves it a standby.

@@ -115,6 +115,7 @@ class ChangePlanner {
     const bool is_held = is_trading && !host.IsStandby() && RunsAlone(host.cluster);
     step.ends_move = !is_new && before.moves < bundle.moves;
     step.interrupts_node = is_trading && !is_held && (restarts_node || cuts_tunnel);
+    step.cuts_tunnel = step.interrupts_node && cuts_tunnel;
     step.awaits_node = is_trading && !is_held && (restarts_node || is_new);
     before = std::move(bundle);
     if (!step.files.empty() || !step.stops.empty()) {

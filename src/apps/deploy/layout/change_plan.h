@@ -36,6 +36,7 @@ struct ChangeStep {
   std::vector<std::string> restarts{};
   std::vector<std::string> stops{};
   bool interrupts_node = false;  // the other members must then form a majority
+  bool cuts_tunnel = false;      // the node runs on, so it must not lead
   bool ends_move = false;        // a promoted standby gains members, which must copy it first
   bool awaits_node = false;      // wait until the node serves before the next step
   std::string fenced_by{};       // for an old member after a move: the promoted standby
