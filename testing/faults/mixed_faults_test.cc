@@ -102,7 +102,11 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     const std::array<const char*, 5> faults = {kDevice, kDevice, FailingCalls::kWrites,
                                                FailingCalls::kSyncs, FailingCalls::kBoth};
     const std::array files = {"*", "*", "archive/*", "cluster/*", "history/*", "snapshots/*"};
-    const std::string fault = faults[OneOf(faults.size())];
+    std::string fault = faults[OneOf(faults.size())];
+    // A file can stay unreadable after its device has failed, so that counts as a loss of data.
+    if (fault == kDevice && host < cluster().size() && !MayLoseData(host)) {
+      fault = FailingCalls::kBoth;
+    }
     const std::string where = fault == kDevice ? "*" : files[OneOf(files.size())];
     const bool has_failed = FailDisk(host, fault, where, milliseconds(300 + OneOf(2'500)));
     fmt::print("{} ms, node {}: {} of {}: {}\n", NowMs(), host, fault, where,
