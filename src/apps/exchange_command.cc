@@ -1,9 +1,10 @@
+#include <poll.h>
 #include <signal.h>
+#include <sys/signalfd.h>
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <memory>
 #include <optional>
 #include <string>
@@ -14,6 +15,7 @@
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
+#include "base/os/posix_file.h"
 #include "base/threads/pending_stop.h"
 #include "net/tls/server_certificate.h"
 #include "net/tls/trust.h"
@@ -28,7 +30,7 @@ namespace {
 
 // How often to check storage: often enough for clients to learn the cause of a failure within a
 // second.
-constexpr long kWatchNs = 100'000'000;
+constexpr int kWatchMs = 100;
 
 struct ExchangeArguments {
   std::string data_directory;
@@ -113,12 +115,17 @@ int RunExchange(const char* name, const ExchangeArguments& arguments, ServerComm
   std::unique_ptr<ExchangeProcess> process = std::move(*started);
   std::printf("%s\n", process->ReadyLine().c_str());
   std::fflush(stdout);
-  const timespec interval = {0, kWatchNs};
-  while (sigtimedwait(&stop_signals, nullptr, &interval) < 0 && !process->role().WantsRestart()) {
+  // The signal is never taken, so it outlasts a restart that another thread begins during the stop.
+  const FileDescriptor signals(signalfd(-1, &stop_signals, SFD_CLOEXEC));
+  pollfd stop = {.fd = signals.get(), .events = POLLIN, .revents = 0};
+  for (;;) {
+    poll(&stop, 1, kWatchMs);
+    if (IsStopSignalPending() || process->role().WantsRestart()) {
+      break;
+    }
     process->Watch();
     ReportSuppressedRepeats();
   }
-  const bool again = process->role().WantsRestart();
   if (!process->Stop()) {
     LogError(name, "stopped before all requests in flight were answered");
     return kExitFailed;
@@ -127,7 +134,7 @@ int RunExchange(const char* name, const ExchangeArguments& arguments, ServerComm
     std::_Exit(0);  // everything is durable
   }
   process.reset();
-  if (again) {
+  if (!IsStopSignalPending()) {
     RestartProcess();
   }
   return 0;

@@ -88,6 +88,14 @@ TEST_F(ClusterStepDownTest, NextLeaderIsAnnouncedWithItsOwnTerm) {
   }
 }
 
+// A node notices within 100 ms that it must step down and restart. The signal arrives before that.
+TEST_F(ClusterStepDownTest, StopSignalPreventsTheRestart) {
+  ASSERT_TRUE(cluster().AwaitAgreement().ok());
+  const int leader = AwaitLeader();
+  ASSERT_EQ(SendToLeader(keys().admin, RestMethod::kPost, "/cluster/v1/step-down", {}).status, 200);
+  ASSERT_TRUE(cluster().Terminate(leader)) << cluster().Tail();
+}
+
 TEST_F(ClusterStepDownTest, AllClientsAreNotifiedBeforeTheConnectionCloses) {
   StartTraders();
   AwaitLeader();
