@@ -14,7 +14,8 @@ from exchange import wait_until
 from order_flow import OrderFlow
 from standby import read_message
 
-ORDERS_PER_IMPORT = 2_000  # half of them are on BTCUSDT. They make more rows than the 1,000 of an import
+# Half of them are on BTCUSDT, and make about 1.7 times the rows of an import. Each round of the copy grows by that factor.
+ORDERS_PER_IMPORT = 500
 
 
 class SlowImports(socketserver.ThreadingTCPServer):
