@@ -1,5 +1,4 @@
 #include <poll.h>
-#include <signal.h>
 #include <sys/signalfd.h>
 
 #include <CLI/CLI.hpp>
