@@ -11,6 +11,7 @@ import time
 import requests
 from exchange import LOCKSTEP, wait_until
 from local_processes import free_ports
+from machine import preloaded
 from rest import Rest, now_ms
 
 MARKETS = [("/api/v3", "BTCUSDT"), ("/api/v3", "ETHUSDT"), ("/fapi/v1", "BTCUSDT")]
@@ -30,8 +31,11 @@ def await_trades(edge):
 def test_the_clusters_outlive_their_leaders(tmp_path):
     port, data, log = free_ports(170), tmp_path / 'a "folder"', tmp_path / "output"
     edge, keys = f"127.0.0.1:{port}", data / "keys/dev-keys.json"
+    # The demo must wait for the assets and accounts, which a leader creates only in its main loop.
+    environment = os.environ | preloaded(tmp_path, "late_main_loop")
     with log.open("w") as output:
-        demo = subprocess.Popen([LOCKSTEP, "demo", "--cluster", "--port", str(port), "--data", data], stdin=subprocess.PIPE, stdout=output, stderr=output, bufsize=0)
+        demo = subprocess.Popen([LOCKSTEP, "demo", "--cluster", "--port", str(port), "--data", data], stdin=subprocess.PIPE, stdout=output, stderr=output, bufsize=0,
+                                env=environment)
 
     def await_output(pattern):
         wait_until(lambda: demo.poll() is not None or re.search(pattern, log.read_text(), re.DOTALL), seconds=240)

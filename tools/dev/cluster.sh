@@ -29,8 +29,10 @@ cluster() {  # [--keep]
     await_ready "${node_pids[$i]}" "$data/node$i.log"
   done
   local deadline=$((SECONDS + 60))
+  # The bots need the market that the first leader creates. Account 1000 is its last part.
   until "$lockstep" cluster --node "127.0.0.1:$first" status >"$data/status.txt" 2>&1 &&
-    [ "$(grep -c ' follower ' "$data/status.txt")" = 2 ]; do
+    [ "$(grep -c ' follower ' "$data/status.txt")" = 2 ] &&
+    "$lockstep" admin --http "127.0.0.1:$first" --keys "$data/keys/dev-keys.json" account show 1000 >/dev/null 2>>"$data/status.txt"; do
     [ "$SECONDS" -lt "$deadline" ] || { cat "$data/status.txt" >&2; fail "the nodes did not form a cluster within 60 s"; }
     sleep 0.2
   done

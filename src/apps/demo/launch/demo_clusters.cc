@@ -9,19 +9,27 @@
 #include <cerrno>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <random>
 #include <span>
+#include <string>
+#include <string_view>
 #include <system_error>
+#include <vector>
 
 #include "admin/api/admin_client.h"
+#include "admin/api/admin_endpoint.h"
 #include "admin/api/admin_response.h"
 #include "admin/api/admin_route.h"
 #include "apps/demo/launch/demo_perpetual.h"
 #include "apps/demo/launch/demo_ports.h"
+#include "apps/demo/launch/demo_processes.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
+#include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "client/routing/partition_map.h"
 #include "protocol/text/json_reader.h"
 #include "sequencer/members/node_status.h"
 
@@ -33,6 +41,8 @@ constexpr int kAuthPortOffset = 70;
 constexpr int kNodesPortOffset = 80;
 constexpr int kPortsPerNode = 10;
 constexpr int kMaxDemoNodes = 3;
+// The last command of `--dev --dev-feeds` creates this account.
+constexpr std::string_view kLastDevAccount = "903";
 // More than nine nodes need with the settings below.
 constexpr std::uintmax_t kDriversBytes = std::uintmax_t{1} << 30U;
 
@@ -165,8 +175,21 @@ Status DemoClusters::StartNodes() {
     for (int member = 0; member < nodes_; ++member) {
       LOCKSTEP_RETURN_IF_ERROR(processes_.AwaitReady(NodeName(cluster, member)));
     }
+    LOCKSTEP_RETURN_IF_ERROR(AwaitDevMarket(cluster));
   }
   return Status::Ok();
+}
+
+// A node is ready before its cluster has a leader, which then creates the assets and accounts.
+Status DemoClusters::AwaitDevMarket(std::string_view cluster) const {
+  return processes_.Await(fmt::format("cluster {} to create its accounts", cluster), [&] {
+    const std::optional<int> leader = nodes_ == 1 ? 0 : SettledLeader(cluster);
+    return leader &&
+           StatusOfResponse(DemoAdminClient(HttpAddress(cluster, *leader), keys_directory())
+                                .SendToNode(AdminEndpointId::kAccount,
+                                            RestParameters().Add("accountId", kLastDevAccount)))
+               .ok();
+  });
 }
 
 Status DemoClusters::StartCoordinator() {

@@ -46,6 +46,7 @@ class DemoClusters {
  private:
   [[nodiscard]] Status StartAuth();
   [[nodiscard]] Status StartNodes();
+  [[nodiscard]] Status AwaitDevMarket(std::string_view cluster) const;
   [[nodiscard]] Status StartCoordinator();
   [[nodiscard]] Status StartEdge();
   [[nodiscard]] std::string NodeSettings(std::string_view cluster, int member) const;
