@@ -101,7 +101,7 @@ groups:
           runbook: "If many clients are affected, check this machine's network. If only one is, ask its owner to subscribe to fewer streams."
           docs: docs/trade/api.md#market-streams
       - alert: LockstepSnapshotPause
-        expr: lockstep_snapshot_pause_max_seconds > 0.05 and changes(lockstep_snapshot_pause_max_seconds[1h]) > 0
+        expr: lockstep_snapshot_pause_last_seconds > 0.05 and changes(lockstep_snapshot_pause_last_seconds[1h]) > 0
         labels: {severity: ticket}
         annotations:
           summary: "Starting a snapshot paused the engine on {{ $labels.instance }} for {{ $value | humanizeDuration }}."

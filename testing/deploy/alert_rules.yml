@@ -116,10 +116,13 @@ tests:
   - name: LockstepSnapshotPause
     interval: 1m
     input_series:
-      - {series: 'lockstep_snapshot_pause_max_seconds{instance="a",cluster="A"}', values: '0.01x10 0.08x100'}
+      - {series: 'lockstep_snapshot_pause_last_seconds{instance="a",cluster="A"}', values: '0.01x10 0.3x79 0.08x20'}
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepSnapshotPause"}', value: 1}]}
+      - {expr: *firing, eval_time: 85m, exp_samples: []}
+      # An earlier, longer pause does not hide this one.
+      - {expr: *firing, eval_time: 92m, exp_samples: [{labels: '{alertname="LockstepSnapshotPause"}', value: 1}]}
 
   - name: LockstepNoSnapshots
     interval: 1m

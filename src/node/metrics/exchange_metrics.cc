@@ -7,9 +7,15 @@
 #include <ranges>
 #include <string>
 
+#include "base/clock.h"
+#include "base/threads/event_ring.h"
 #include "base/time_units.h"
+#include "gateway/gateway_counters.h"
+#include "history/history_recorder.h"
+#include "net/web/metrics.h"
 #include "node/metrics/counter_metrics.h"
 #include "node/metrics/market_metrics.h"
+#include "sequencer/journal/journal_sequencer.h"
 
 namespace lockstep {
 namespace {
@@ -81,6 +87,9 @@ void AddEngineMetrics(Metrics& metrics, const MetricSources& sources) {
   AddPoolMetrics(metrics, driver);
   metrics.AddCounter("lockstep_snapshots_total", "Snapshots started", {},
                      [&snapshots] { return static_cast<double>(snapshots.started()); });
+  metrics.AddGauge(
+      "lockstep_snapshot_pause_last_seconds", "Trading pause at the start of the latest snapshot",
+      {}, [&snapshots] { return static_cast<double>(snapshots.pause_ns_last()) / kNsPerSecond; });
   metrics.AddGauge(
       "lockstep_snapshot_pause_max_seconds", "Longest trading pause at the start of a snapshot", {},
       [&snapshots] { return static_cast<double>(snapshots.pause_ns_max()) / kNsPerSecond; });
