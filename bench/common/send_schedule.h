@@ -21,6 +21,8 @@ Status RunSchedule(Load& load, std::uint64_t count, double per_second) {
   // The kernel can wake a sleeping thread this late, at least on a virtual machine. So the thread
   // spins for the last stretch before a send; otherwise its own delay would count as the exchange's.
   constexpr std::int64_t kSpinNs = 80'000;
+  // A sender that is behind its schedule must still read, or the server drops it as a slow consumer.
+  constexpr std::uint64_t kMaxSendsInRow = 256;
 
   const SystemClock clock;
   const auto receive_until = [&](std::int64_t due_ns) {
@@ -36,14 +38,17 @@ Status RunSchedule(Load& load, std::uint64_t count, double per_second) {
   };
   const double gap_ns = static_cast<double>(kNsPerSecond) / per_second;
   const std::int64_t start_ns = clock.MonotonicNs();
+  std::uint64_t sends_in_row = 0;
   for (std::uint64_t sent = 0; sent < count;) {
     const std::int64_t due_ns =
         start_ns + static_cast<std::int64_t>(gap_ns * static_cast<double>(sent));
-    if (clock.MonotonicNs() >= due_ns) {
+    if (clock.MonotonicNs() >= due_ns && sends_in_row < kMaxSendsInRow) {
       LOCKSTEP_RETURN_IF_ERROR(load.Send(due_ns));
       ++sent;
+      ++sends_in_row;
     } else {
       LOCKSTEP_RETURN_IF_ERROR(receive_until(due_ns));
+      sends_in_row = 0;
     }
   }
   const std::int64_t deadline_ns = clock.MonotonicNs() + kLastResponsesNs;
