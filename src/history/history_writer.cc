@@ -149,7 +149,8 @@ Result<bool> HistoryWriter::MakeDurable(std::int64_t log_position) {
 
 Status HistoryWriter::Problem() const {
   const std::lock_guard lock(problem_mutex_);
-  return loss_.ok() ? write_failure_ : loss_;
+  // A restart mends a loss, but not a damaged store.
+  return loss_.ok() || write_failure_.code() == StatusCode::kCorruption ? write_failure_ : loss_;
 }
 
 bool HistoryWriter::NeedsRestart() const {
@@ -376,7 +377,7 @@ void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {
   bool is_new = false;
   {
     const std::lock_guard lock(problem_mutex_);
-    is_new = write_failure_.ok();
+    is_new = write_failure_.code() != status.code();
     write_failure_ = status;
     has_write_failure_ = true;
   }

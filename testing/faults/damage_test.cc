@@ -1,4 +1,4 @@
-// Whichever file of a stopped node is damaged, the node recovers automatically with all its data.
+// Whichever file of a node is damaged, the node recovers automatically with all its data.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "sequencer/aeron/recording/recording_reader.h"
 #include "sequencer/members/node_status.h"
@@ -25,6 +26,13 @@
 
 namespace lockstep::testing_system {
 namespace {
+
+// RocksDB reads its write-ahead log with stdio, which FailingCalls cannot reach. Reading address 0
+// also gives EIO.
+void MakeUnreadable(const std::filesystem::path& file) {
+  std::filesystem::remove(file);
+  std::filesystem::create_symlink("/proc/self/mem", file);
+}
 
 class DamageTest : public FaultTest {
  protected:
@@ -126,9 +134,7 @@ TEST_F(DamageTest, RecoversFromAHistoryThatCannotBeRead) {
   StartTraders(25);
   const auto write_ahead_log = KillAndFind("history/0").value_or("");
   ASSERT_EQ(write_ahead_log.extension(), ".log");
-  // RocksDB reads it with stdio, which FailingCalls cannot reach. Reading address 0 also gives EIO.
-  std::filesystem::remove(write_ahead_log);
-  std::filesystem::create_symlink("/proc/self/mem", write_ahead_log);
+  MakeUnreadable(write_ahead_log);
   ASSERT_NO_FATAL_FAILURE(Rejoin());
   AwaitLine(".log: Input/output error");
 
@@ -164,6 +170,37 @@ TEST_F(DamageTest, ALeaderWhoseHistoryDiffersFromTheMajorityIsHealed) {
   AwaitLine("heal: this node now has the data of member");
   AwaitCompleteLogs();
   StopAndCompare();
+}
+
+class RunningDamageTest : public FaultTest {
+ protected:
+  void SetUp() override { StartHosts({}, {.standby = true}); }
+
+  // After a failed writeback, ext4 reads the file only until its pages leave the cache.
+  void FailHistoryForGood(const std::string& data_directory) {
+    const std::string history = data_directory + "/history";
+    const int failures = calls().failures();
+    ASSERT_TRUE(calls().Begin(FailingCalls::kWrites, history + "/*").ok());
+    ASSERT_TRUE(Await([&] { return calls().failures() > failures; }));
+    for (const std::string& name : ListFiles(history).value()) {
+      if (name.ends_with(".log")) {
+        MakeUnreadable(std::filesystem::path(history) / name);
+      }
+    }
+    calls().End();
+  }
+};
+
+TEST_F(RunningDamageTest, AMemberAndAStandbyReplaceAHistoryThatCannotBeReopened) {
+  StartTraders(25);
+  ASSERT_TRUE(Await([&] { return standby().Output().contains("ready "); }));
+  ASSERT_NO_FATAL_FAILURE(FailHistoryForGood(standby().data_directory()));
+  ASSERT_TRUE(Await([&] { return standby().Output().contains("taking a new base copy"); }));
+  ASSERT_NO_FATAL_FAILURE(FailHistoryForGood(cluster().data_directory(1)));
+  ASSERT_NO_FATAL_FAILURE(AwaitLine("heal: this node now has the data of member"));
+  AwaitCompleteLogs();
+  StopAndCompare();
+  CompareStandby();
 }
 
 class PurgedDamageTest : public FaultTest {

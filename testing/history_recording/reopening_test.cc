@@ -102,11 +102,28 @@ TEST_F(ReopeningTest, QueriesReturnUnavailableWhileTheStoreIsClosed) {
     EXPECT_EQ(view.status().code(), StatusCode::kUnavailable) << view.status().message();
   });
   EXPECT_EQ(recorder->CopyTo(directory() + "/copy").code(), StatusCode::kUnavailable);
-  EXPECT_FALSE(recorder->Problem().ok());
+  Await([&] { return recorder->Damage().code() == StatusCode::kCorruption; });
   EXPECT_FALSE(std::filesystem::exists(current)) << "an empty store replaced it";
   std::filesystem::rename(directory() + "/aside", current);
   Await([&] { return recorder->Problem().ok(); });
+  EXPECT_TRUE(recorder->Damage().ok());
   ExpectAll(*recorder, market);
+}
+
+TEST_F(ReopeningTest, AFullSpoolDoesNotHideALostFile) {
+  HistoryMarket market(64);
+  HistoryOptions options = Options();
+  options.backlog = {.memory_bytes = 1'000'000, .spool_limit_bytes = 1};
+  auto recorder = Open(market, options);
+  market.SetUp();
+  market.Lead();
+  LimitUntilItFails(*recorder, market);
+  std::filesystem::remove(options.directory + "/CURRENT");
+  while (!Warnings().contains("recording stops")) {
+    market.ApplyRandomEntry(20);
+  }
+  Unlimit();
+  Await([&] { return recorder->Damage().code() == StatusCode::kCorruption; });
 }
 
 // A disk may lose data after it has accepted a write. Later rows would then leave a gap.

@@ -25,12 +25,19 @@ namespace lockstep {
   return end;
 }
 
+// A missing or unreadable file is kCorruption too, because no retry brings it back. Only RocksDB's
+// message tells that from a failed write, which leaves history intact.
 [[nodiscard]] inline Status FromRocksDb(const rocksdb::Status& status) {
   if (status.ok()) {
     return Status::Ok();
   }
-  return {status.IsCorruption() ? StatusCode::kCorruption : StatusCode::kIoError,
-          status.ToString()};
+  std::string text = status.ToString();
+  const bool is_missing =
+      text.contains("No such file or directory") || text.contains("CURRENT: does not exist");
+  const bool is_read = text.contains("While reading") || text.contains("While pread");
+  const bool is_damaged =
+      status.IsCorruption() || is_missing || (is_read && text.contains("Input/output error"));
+  return {is_damaged ? StatusCode::kCorruption : StatusCode::kIoError, std::move(text)};
 }
 
 class BoundedIterator {

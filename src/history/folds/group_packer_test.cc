@@ -251,6 +251,15 @@ TEST_F(GroupPackerTest, ADamagedSegmentIsAnErrorAndNotAMissingOrder) {
   EXPECT_EQ(HistoryStore::Open(Path()).error().code(), StatusCode::kCorruption);
 }
 
+TEST_F(GroupPackerTest, AnUnreadableSegmentIsDamage) {
+  WriteBatch(true);
+  const std::filesystem::path file = SegmentFiles().front();
+  std::filesystem::remove(file);
+  std::filesystem::create_symlink("/proc/self/mem", file);  // reading a low address gives EIO
+  EXPECT_THAT(ReadAll(*store_).error().message(), ::testing::HasSubstr("Input/output error"));
+  EXPECT_EQ(store_->DamageSeen().code(), StatusCode::kCorruption);
+}
+
 TEST_F(GroupPackerTest, RetentionRemovesOnlyFilesOfExpiredOrders) {
   const auto expect_kept = [&](std::int64_t since_ns) {
     const Model stored = ReadAll(*store_).value();

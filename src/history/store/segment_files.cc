@@ -130,8 +130,11 @@ Result<bool> SegmentFiles::Read(const BlockReference& reference, std::string& bl
   }
   block.resize(reference.bytes);
   const auto bytes = std::as_writable_bytes(std::span(block));
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(reader.get(), path, bytes, reference.offset));
-  if (got != bytes.size() || Crc32c(bytes) != reference.checksum) {
+  const auto got = ReadAt(reader.get(), path, bytes, reference.offset);
+  if (!got) {
+    return Error(StatusCode::kCorruption, got.error().message());
+  }
+  if (*got != bytes.size() || Crc32c(bytes) != reference.checksum) {
     return Error(StatusCode::kCorruption,
                  fmt::format("{}: the block at offset {} is damaged", path, reference.offset));
   }

@@ -23,19 +23,6 @@
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
-namespace {
-
-// Whether a file is missing, or has a block that cannot be read. Only RocksDB's message tells that
-// from a failed write, which leaves history intact.
-bool HasLostAFile(const Status& reason) {
-  const std::string& text = reason.message();
-  const bool is_read = text.contains("While reading") || text.contains("While pread");
-  return reason.code() == StatusCode::kIoError &&
-         (text.contains("No such file or directory") ||
-          (is_read && text.contains("Input/output error")));
-}
-
-}  // namespace
 
 Status SetHistoryAside(const std::string& data_directory) {
   const std::string from = data_part::kHistory.In(data_directory);
@@ -79,8 +66,8 @@ std::optional<std::int64_t> LogStartOf(const ExchangeConfig& config) {
 }
 
 bool MayDiscardHistory(const ExchangeConfig& config, const Status& reason) {
-  const bool is_damaged = reason.code() == StatusCode::kCorruption || HasLostAFile(reason);
-  return is_damaged && ((config.members.size() > 1 && config.heals) || LogStartOf(config) == 0);
+  return reason.code() == StatusCode::kCorruption &&
+         ((config.members.size() > 1 && config.heals) || LogStartOf(config) == 0);
 }
 
 Status PrepareHistoryReplay(const ExchangeConfig& config, std::int64_t stored) {
