@@ -20,6 +20,7 @@
 #include "base/os/lost_pages.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
+#include "services/store/record_store.h"
 #include "services/store/sqlite_store.h"
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/power_disks.h"
@@ -27,6 +28,11 @@
 
 namespace lockstep::testing_system {
 namespace {
+
+// From then on, ext4 fails to read the blocks that the device has refused.
+void DropFromCache(const std::string& path) {
+  posix_fadvise(OpenFile(path, O_RDONLY).value().get(), 0, 0, POSIX_FADV_DONTNEED);
+}
 
 class LostPagesTest : public ::testing::Test {
  protected:
@@ -108,26 +114,70 @@ TEST_F(LostPagesTest, ARecordStoreKeepsTheCommitsAfterAFailedOne) {
   EXPECT_TRUE(SqliteStore::Open(path_).value()->Read("acknowledged").value());
 }
 
-TEST_F(LostPagesTest, AnAuditLogKeepsTheLinesAfterAFailedOne) {
-  const auto open_and_append = [&] {
+TEST_F(LostPagesTest, ARecordStoreCommitsAndOpensAfterAFailedCommit) {
+  const auto store = SqliteStore::Open(path_).value();
+  const auto commit = [&](const std::string& name, std::size_t bytes) {
+    const RecordWrite write{.name = name, .value = std::vector<std::byte>(bytes)};
+    return store->Commit(std::span(&write, 1));
+  };
+  ASSERT_TRUE(commit("before", 10).ok() && disks_->FailWrites(0).ok());
+  ASSERT_FALSE(commit("failed", text_.size() / 2).ok());
+  ASSERT_TRUE(disks_->AcceptWrites(0).ok());
+  DropFromCache(path_ + "-wal");
+  EXPECT_EQ(commit("after", 10).message(), "");
+  const auto other = SqliteStore::Open(path_);
+  ASSERT_TRUE(other) << other.error().message();
+  EXPECT_TRUE((*other)->Read("before").value() && (*other)->Read("after").value());
+  EXPECT_FALSE((*other)->Read("failed").value());
+}
+
+// The tests append until a line fails, because the device had held some of the free blocks before.
+class LostAuditLineTest : public LostPagesTest {
+ protected:
+  AuditLink MakeLine(std::string& line, const AuditLink& last) const {
+    return AppendAuditLine(line, last, 1, R"("text":")" + text_.substr(0, 20'000) + "\"");
+  }
+
+  [[nodiscard]] bool OpenAndAppend() const {
     AuditFile file = AuditFile::Open(path_).value();
     std::string line;
-    const AuditLink link =
-        AppendAuditLine(line, file.last(), 1, R"("text":")" + text_.substr(0, 20'000) + "\"");
+    const AuditLink link = MakeLine(line, file.last());
     return file.Append(line, link, 0).ok();
-  };
-  ASSERT_TRUE(open_and_append());
-  ASSERT_TRUE(disks_->FailWrites(0).ok());
-  std::uint64_t lines = 3;
-  while (open_and_append()) {  // the device had held some of the free blocks before
+  }
+
+  void ExpectLines(std::uint64_t lines) const {
+    const auto file = AuditFile::Open(path_);
+    ASSERT_TRUE(file) << file.error().message();
+    EXPECT_EQ(file->last().number, lines);
+  }
+};
+
+TEST_F(LostAuditLineTest, TheLogOpensWithoutIt) {
+  ASSERT_TRUE(OpenAndAppend() && disks_->FailWrites(0).ok());
+  std::uint64_t lines = 1;
+  while (OpenAndAppend()) {
     ++lines;
   }
   ASSERT_TRUE(disks_->AcceptWrites(0).ok());
-  ASSERT_TRUE(open_and_append());
+  DropFromCache(path_);
+  ExpectLines(lines);
+}
+
+TEST_F(LostAuditLineTest, TheLogKeepsLaterLinesIfACrashHasLeftIt) {
+  ASSERT_TRUE(OpenAndAppend());
+  AuditLink last = AuditFile::Open(path_).value().last();
+  ASSERT_TRUE(disks_->FailWrites(0).ok());
+  for (bool is_synced = true; is_synced;) {
+    std::string line;
+    last = MakeLine(line, last);
+    const auto file = OpenFile(path_, O_WRONLY | O_APPEND).value();
+    ASSERT_TRUE(WriteAt(file.get(), path_, std::as_bytes(std::span(line)), 0).ok());
+    is_synced = SyncData(file.get(), path_).ok();
+  }
+  ASSERT_TRUE(disks_->AcceptWrites(0).ok());
+  ASSERT_TRUE(OpenAndAppend());
   LosePower();
-  const auto file = AuditFile::Open(path_);
-  ASSERT_TRUE(file) << file.error().message();
-  EXPECT_EQ(file->last().number, lines);
+  ExpectLines(last.number + 1);
 }
 
 // The parameter is `file_sync`. Other members would fill a hole in a log, so the cluster has one.
@@ -147,8 +197,14 @@ TEST_P(FailingDeviceTest, AMemberAndItsStandbyLoseNothingAtALaterPowerLoss) {
     FailDisk(0, kDevice, "*", std::chrono::seconds(1));
   }
   AwaitTrading(200);
+  ASSERT_TRUE(Await([&] { return standby().Output().contains("ready "); }));
   ASSERT_TRUE(Await([&] { return FailDisk(1, kDevice, "*", std::chrono::seconds(1)); }));
+  AwaitTrading(200);  // meanwhile, the standby has handled its last failed write
   standby().Kill();
+  const std::string log = standby().data_directory() + "/cluster/standby/";
+  for (const std::string& name : ListFiles(log).value()) {
+    DropFromCache(log + name);
+  }
   ASSERT_TRUE(standby().Start().ok());
   AwaitTrading(200);
   StopTraders();

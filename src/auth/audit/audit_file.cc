@@ -255,13 +255,15 @@ Status AuditFile::Append(std::string_view lines, const AuditLink& last,
   LOCKSTEP_RETURN_IF_ERROR(Repair());
   const std::int64_t end = bytes_ + static_cast<std::int64_t>(lines.size());
   LOCKSTEP_RETURN_IF_ERROR(Reserve(end + reserve_bytes));
-  if (Status status = WriteAt(fd_.get(), path_, AsBytes(lines), bytes_); !status.ok()) {
-    is_clean_ = ftruncate(fd_.get(), bytes_) == 0;
-    reserved_bytes_ = bytes_;
-    return status;
+  Status status = WriteAt(fd_.get(), path_, AsBytes(lines), bytes_);
+  if (status.ok()) {
+    status = SyncData(fd_.get(), path_);
+    is_clean_ = status.ok();
   }
-  if (Status status = SyncData(fd_.get(), path_); !status.ok()) {
-    is_clean_ = false;
+  if (!status.ok()) {
+    // Blocks that the device has refused can be unreadable, which would stop the next start.
+    is_clean_ = ftruncate(fd_.get(), bytes_) == 0 && is_clean_;
+    reserved_bytes_ = bytes_;
     return status;
   }
   std::uint64_t number = last_.number - archived_;

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -9,6 +10,7 @@
 #include <expected>
 #include <filesystem>
 #include <functional>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <span>
@@ -240,10 +242,17 @@ Status StandbyLogWriter::Write(const std::string& bytes) {
     file_bytes_ = 0;
     LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory_));
   }
-  LOCKSTEP_RETURN_IF_ERROR(
-      WriteAt(file_.get(), path_, std::as_bytes(std::span(bytes)), file_bytes_));
-  file_bytes_ += static_cast<std::int64_t>(bytes.size());
-  return SyncData(file_.get(), path_);
+  Status status = WriteAt(file_.get(), path_, std::as_bytes(std::span(bytes)), file_bytes_);
+  if (status.ok()) {
+    status = SyncData(file_.get(), path_);
+  }
+  if (status.ok()) {
+    file_bytes_ += std::ssize(bytes);
+  } else {
+    // Blocks that the device has refused can be unreadable, which would stop the next start.
+    [[maybe_unused]] const int ignored = ftruncate(file_.get(), file_bytes_);
+  }
+  return status;
 }
 
 }  // namespace lockstep

@@ -6,9 +6,12 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdint>
 #include <cstring>
+#include <filesystem>
 #include <mutex>
 #include <string_view>
+#include <system_error>
 #include <utility>
 
 #include "base/os/lost_pages.h"
@@ -114,7 +117,7 @@ class SqliteStore::Impl {
   Status Open() {
     LOCKSTEP_RETURN_IF_ERROR(CreateFile());
     // SQLite holds no lock on this file, and repeats a failed checkpoint from it.
-    LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path_ + "-wal"));
+    LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(wal_path_));
     if (sqlite3_open_v2(path_.c_str(), &database_, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
                         nullptr) != SQLITE_OK) {
       return Failure();
@@ -195,17 +198,37 @@ class SqliteStore::Impl {
     if (!Run("BEGIN IMMEDIATE")) {
       return Failure();
     }
-    Status done = WriteLocked(writes);
+    std::error_code no_size;
+    const std::uintmax_t wal_bytes = std::filesystem::file_size(wal_path_, no_size);
+    const auto last = LastLocked();
+    Status done = last ? WriteLocked(writes, *last) : last.error();
     if (done.ok() && !Run("COMMIT")) {
       done = Failure();
     }
     if (!done.ok()) {
       Run("ROLLBACK");
     }
+    if (done.code() == StatusCode::kIoError && last && !no_size) {
+      TruncateWal(*last, wal_bytes);
+    }
     return done;
   }
 
  private:
+  // Removes what a failed commit has added: blocks that the device has refused can be unreadable,
+  // which would stop the next Open. The log had `bytes` at the commit `last`, so all its committed
+  // frames lie before that offset unless another process has committed since.
+  void TruncateWal(const StorePoint& last, std::uintmax_t bytes) {
+    if (!Run("BEGIN IMMEDIATE")) {
+      return;
+    }
+    std::error_code ignored;
+    if (LastLocked() == last && std::filesystem::file_size(wal_path_, ignored) > bytes) {
+      std::filesystem::resize_file(wal_path_, bytes, ignored);
+    }
+    Run("ROLLBACK");
+  }
+
   bool Run(const char* sql) {
     return sqlite3_exec(database_, sql, nullptr, nullptr, nullptr) == SQLITE_OK;
   }
@@ -284,8 +307,7 @@ class SqliteStore::Impl {
     return statement.Point();
   }
 
-  Status WriteLocked(std::span<const RecordWrite> writes) {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto last, LastLocked());
+  Status WriteLocked(std::span<const RecordWrite> writes, const StorePoint& last) {
     std::uint64_t version = last.version;
     for (const RecordWrite& write : writes) {
       LOCKSTEP_ASSIGN_OR_RETURN(const auto known, ReadLocked(write.name));
@@ -313,6 +335,7 @@ class SqliteStore::Impl {
   }
 
   const std::string path_;
+  const std::string wal_path_ = path_ + "-wal";
   std::mutex mutex_;
   sqlite3* database_ = nullptr;
   sqlite3_stmt* read_ = nullptr;
