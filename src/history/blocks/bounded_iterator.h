@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "base/status.h"
+#include "history/blocks/rocksdb_status.h"
 
 namespace lockstep {
 
@@ -23,21 +24,6 @@ namespace lockstep {
   std::string end(prefix.substr(0, prefix.find_last_not_of('\xff') + 1));
   end.back() = static_cast<char>(end.back() + 1);
   return end;
-}
-
-// A missing or unreadable file is kCorruption too, because no retry brings it back. Only RocksDB's
-// message tells that from a failed write, which leaves history intact.
-[[nodiscard]] inline Status FromRocksDb(const rocksdb::Status& status) {
-  if (status.ok()) {
-    return Status::Ok();
-  }
-  std::string text = status.ToString();
-  const bool is_missing =
-      text.contains("No such file or directory") || text.contains("CURRENT: does not exist");
-  const bool is_read = text.contains("While reading") || text.contains("While pread");
-  const bool is_damaged =
-      status.IsCorruption() || is_missing || (is_read && text.contains("Input/output error"));
-  return {is_damaged ? StatusCode::kCorruption : StatusCode::kIoError, std::move(text)};
 }
 
 class BoundedIterator {

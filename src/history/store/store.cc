@@ -31,6 +31,7 @@
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "history/blocks/bounded_iterator.h"
+#include "history/blocks/rocksdb_status.h"
 #include "history/store/open_rocksdb.h"
 #include "history/store/series_flush_policy.h"
 
