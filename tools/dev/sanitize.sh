@@ -12,11 +12,19 @@ for name in "$@"; do
   if [ -d "$name" ]; then folders+=("${name%/}"); else jobs+=("$name"); fi
 done
 
+# Asks for each folder separately, because a folder without tests is an error to the runner.
+needs_of_chosen() {
+  local folder
+  for folder in "${folders[@]:-all}"; do
+    python3 tools/test_runner/main.py --needs "$folder" || true
+  done | awk '!seen[$0]++'
+}
+
 # Tests the executables that belong to the chosen folders.
 test_chosen() {  # preset executable…
   local preset=$1 executables
   shift
-  mapfile -t executables < <(python3 tools/test_runner/main.py --needs "${folders[@]}" | grep -x -F "$(printf '%s\n' "$@")")
+  mapfile -t executables < <(needs_of_chosen | grep -x -F "$(printf '%s\n' "$@")")
   if [ ${#executables[@]} -gt 0 ]; then
     counted_stage "$preset" build_and_test "$preset" "${executables[@]}"
   else
