@@ -34,6 +34,18 @@ void DropFromCache(const std::string& path) {
   posix_fadvise(OpenFile(path, O_RDONLY).value().get(), 0, 0, POSIX_FADV_DONTNEED);
 }
 
+// Leaves the file as a writer would that crashes right after a failed sync.
+void LeaveUnreadableEnd(const PowerDisks& disks, int disk, const std::string& path) {
+  const std::vector<std::byte> bytes(2'000'000, std::byte{'x'});
+  const auto file = OpenFile(path, O_WRONLY | O_APPEND);
+  ASSERT_TRUE(file && disks.FailWrites(disk).ok());
+  do {  // the device may have held some of the free blocks before
+    ASSERT_TRUE(WriteAt(file->get(), path, bytes, 0).ok());
+  } while (SyncData(file->get(), path).ok());
+  ASSERT_TRUE(disks.AcceptWrites(disk).ok());
+  DropFromCache(path);
+}
+
 class LostPagesTest : public ::testing::Test {
  protected:
   void SetUp() override {
@@ -90,7 +102,33 @@ TEST_F(LostPagesTest, TheyAreWrittenAgainOnceTheDiskWorks) {
   EXPECT_TRUE(HasText());
 }
 
+TEST_F(LostPagesTest, EvictedOnesBecomeZerosAndStoredOnesStay) {
+  const std::string stored(10'000, 's');
+  ASSERT_TRUE(
+      AppendAndSync(OpenFile(path_, O_WRONLY | O_CREAT).value().get(), path_, stored, 0).ok());
+  ASSERT_NO_FATAL_FAILURE(LeaveUnreadableEnd(*disks_, 0, path_));
+  EXPECT_EQ(RewriteLostPages(path_, EvictedPages::kBecomeZeros).message(), "");
+  const std::string repaired = ReadWholeTextFile(path_).value_or("");
+  EXPECT_TRUE(repaired.starts_with(stored) && repaired.ends_with('\0'));
+  LosePower();
+  EXPECT_TRUE(ReadWholeTextFile(path_).value_or("") == repaired);
+}
+
 // The store of the Auth service and of the Coordinator.
+TEST_F(LostPagesTest, ARecordStoreOpensIfACrashHasLeftAFailedCommit) {
+  const RecordWrite write{.name = "acknowledged", .value = std::vector<std::byte>(10)};
+  EXPECT_EXIT(
+      {
+        auto store = SqliteStore::Open(path_).value();
+        std::_Exit(store->Commit(std::span(&write, 1)).ok() ? 0 : 1);
+      },
+      ::testing::ExitedWithCode(0), "");
+  ASSERT_NO_FATAL_FAILURE(LeaveUnreadableEnd(*disks_, 0, path_ + "-wal"));
+  const auto store = SqliteStore::Open(path_);
+  ASSERT_TRUE(store) << store.error().message();
+  EXPECT_TRUE((*store)->Read("acknowledged").value());
+}
+
 TEST_F(LostPagesTest, ARecordStoreKeepsTheCommitsAfterAFailedOne) {
   const auto commit = [&](SqliteStore& store, const std::string& name) {
     const RecordWrite write{.name = name, .value = std::vector<std::byte>(text_.size())};
@@ -163,6 +201,15 @@ TEST_F(LostAuditLineTest, TheLogOpensWithoutIt) {
   ExpectLines(lines);
 }
 
+TEST_F(LostAuditLineTest, TheLogOpensIfACrashHasLeftItUnreadable) {
+  ASSERT_TRUE(OpenAndAppend());
+  ASSERT_NO_FATAL_FAILURE(LeaveUnreadableEnd(*disks_, 0, path_));
+  ASSERT_NO_FATAL_FAILURE(ExpectLines(1));
+  ASSERT_TRUE(OpenAndAppend());
+  LosePower();
+  ExpectLines(2);
+}
+
 TEST_F(LostAuditLineTest, TheLogKeepsLaterLinesIfACrashHasLeftIt) {
   ASSERT_TRUE(OpenAndAppend());
   AuditLink last = AuditFile::Open(path_).value().last();
@@ -199,12 +246,11 @@ TEST_P(FailingDeviceTest, AMemberAndItsStandbyLoseNothingAtALaterPowerLoss) {
   AwaitTrading(200);
   ASSERT_TRUE(Await([&] { return standby().Output().contains("ready "); }));
   ASSERT_TRUE(Await([&] { return FailDisk(1, kDevice, "*", std::chrono::seconds(1)); }));
-  AwaitTrading(200);  // meanwhile, the standby has handled its last failed write
+  AwaitTrading(200);
   standby().Kill();
   const std::string log = standby().data_directory() + "/cluster/standby/";
-  for (const std::string& name : ListFiles(log).value()) {
-    DropFromCache(log + name);
-  }
+  ASSERT_TRUE(disks().Sync(1).ok() || disks().Sync(1).ok());
+  ASSERT_NO_FATAL_FAILURE(LeaveUnreadableEnd(disks(), 1, log + ListFiles(log).value().back()));
   ASSERT_TRUE(standby().Start().ok());
   AwaitTrading(200);
   StopTraders();

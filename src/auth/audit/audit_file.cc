@@ -162,7 +162,7 @@ std::vector<std::string> AuditFilesOf(const std::string& path) {
 }
 
 Result<AuditFile> AuditFile::Open(const std::string& path) {
-  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path));
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path, EvictedPages::kBecomeZeros));
   LOCKSTEP_ASSIGN_OR_RETURN(auto fd, OpenFile(path, O_RDWR | O_CREAT));
   LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(AuditDirectoryOf(path)));
   AuditFile file(path, std::move(fd));
@@ -255,15 +255,8 @@ Status AuditFile::Append(std::string_view lines, const AuditLink& last,
   LOCKSTEP_RETURN_IF_ERROR(Repair());
   const std::int64_t end = bytes_ + static_cast<std::int64_t>(lines.size());
   LOCKSTEP_RETURN_IF_ERROR(Reserve(end + reserve_bytes));
-  Status status = WriteAt(fd_.get(), path_, AsBytes(lines), bytes_);
-  if (status.ok()) {
-    status = SyncData(fd_.get(), path_);
-    is_clean_ = status.ok();
-  }
-  if (!status.ok()) {
-    // Blocks that the device has refused can be unreadable, which would stop the next start.
-    is_clean_ = ftruncate(fd_.get(), bytes_) == 0 && is_clean_;
-    reserved_bytes_ = bytes_;
+  if (Status status = AppendAndSync(fd_.get(), path_, lines, bytes_); !status.ok()) {
+    is_clean_ = false;
     return status;
   }
   std::uint64_t number = last_.number - archived_;

@@ -5,9 +5,9 @@
 // truncates the file. For any other damage it returns kCorruption and changes nothing, because the
 // file may be evidence.
 //
-// Partial failure: a failed Append truncates its incomplete lines, which restores the file. After a
-// failed fdatasync or truncation, the disk contents past the last durable line are unknown. The
-// next Append then truncates the file there first, and writes nothing until that succeeds.
+// Partial failure: a failed Append tries to truncate its lines, but the disk contents past the last
+// durable line are then unknown. The next Append truncates the file there and syncs it, and writes
+// nothing until that succeeds.
 // Threads: not thread-safe.
 #pragma once
 

@@ -1,6 +1,10 @@
 #include "base/os/lost_pages.h"
 
 #include <fcntl.h>
+#include <linux/fiemap.h>
+#include <linux/fs.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +16,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "base/logging.h"
 #include "base/os/posix_file.h"
@@ -28,8 +33,40 @@ struct alignas(4'096) CachePiece {
   std::array<std::byte, kCachePieceBytes> other;
 };
 
+// Whether the file system knows that no write of this byte has ever reached the disk.
+bool WasNeverStored(int file, std::int64_t offset) {
+  alignas(fiemap) std::array<std::byte, sizeof(fiemap) + sizeof(fiemap_extent)> buffer{};
+  auto* const map = reinterpret_cast<fiemap*>(buffer.data());
+  map->fm_start = static_cast<std::uint64_t>(offset);
+  map->fm_length = 1;
+  map->fm_extent_count = 1;
+  return ioctl(file, FS_IOC_FIEMAP, map) == 0 && map->fm_mapped_extents == 1 &&
+         (map->fm_extents[0].fe_flags & FIEMAP_EXTENT_DELALLOC) != 0;
+}
+
+// Makes a hole of each unreadable block that was never stored. A bad sector stays unreadable.
+void ZeroEvictedPages(const std::string& path, std::int64_t begin, std::int64_t end) {
+  const auto file = OpenFile(path, O_RDWR);
+  struct stat about{};
+  if (!file || fstat(file->get(), &about) != 0) {
+    return;
+  }
+  std::int64_t first = end;
+  for (std::int64_t at = begin; at < end; at += about.st_blksize) {
+    if (char byte = 0; WasNeverStored(file->get(), at) && pread(file->get(), &byte, 1, at) < 0 &&
+                       fallocate(file->get(), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at,
+                                 about.st_blksize) == 0) {
+      first = std::min(first, at);
+    }
+  }
+  if (first < end) {
+    WriteLog(LogLevel::kWarning, "storage",
+             path + ": a failed write after offset " + std::to_string(first) + " is discarded");
+  }
+}
+
 Status RewritePieceIfLost(const std::string& path, int file, int direct, std::int64_t offset,
-                          CachePiece& piece) {
+                          EvictedPages evicted, CachePiece& piece) {
   // Without the holes at its end, which would cost time to read and space to write.
   std::int64_t end = offset;
   for (std::int64_t data = lseek(file, offset, SEEK_DATA);
@@ -37,8 +74,12 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
     end =
         std::clamp<std::int64_t>(lseek(file, data, SEEK_HOLE), data + 1, offset + kCachePieceBytes);
   }
-  const auto length = static_cast<std::size_t>(end - offset);
-  const auto read = ReadAt(file, path, std::span(piece.cached).first(length), offset);
+  const auto cached = std::span(piece.cached).first(static_cast<std::size_t>(end - offset));
+  auto read = ReadAt(file, path, cached, offset);
+  if (!read && evicted == EvictedPages::kBecomeZeros) {
+    ZeroEvictedPages(path, offset, end);
+    read = ReadAt(file, path, cached, offset);
+  }
   if (!read) {
     return {StatusCode::kCorruption, read.error().message()};
   }
@@ -60,12 +101,12 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
   LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, OpenFile(path, O_WRONLY));
   // The file system must forget where it has placed the pages, because it may not have kept that.
   posix_fadvise(file, offset, kCachePieceBytes, POSIX_FADV_DONTNEED);
-  return WriteAt(writer.get(), path, std::span(piece.cached).first(size), offset);
+  return WriteAt(writer.get(), path, cached.first(size), offset);
 }
 
 }  // namespace
 
-Status RewriteLostPages(const std::string& path) {
+Status RewriteLostPages(const std::string& path, EvictedPages evicted) {
   const auto file = OpenFile(path, O_RDONLY);
   if (!file) {
     return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
@@ -78,9 +119,21 @@ Status RewriteLostPages(const std::string& path) {
   const auto piece = std::make_unique_for_overwrite<CachePiece>();
   for (std::int64_t at = 0; (at = lseek(file->get(), at, SEEK_DATA)) >= 0; at += kCachePieceBytes) {
     at -= at % kCachePieceBytes;
-    LOCKSTEP_RETURN_IF_ERROR(RewritePieceIfLost(path, file->get(), direct->get(), at, *piece));
+    LOCKSTEP_RETURN_IF_ERROR(
+        RewritePieceIfLost(path, file->get(), direct->get(), at, evicted, *piece));
   }
   return SyncData(file->get(), path);
+}
+
+Status AppendAndSync(int fd, const std::string& path, std::string_view bytes, std::int64_t end) {
+  Status status = WriteAt(fd, path, std::as_bytes(std::span(bytes)), end);
+  if (status.ok()) {
+    status = SyncData(fd, path);
+  }
+  if (!status.ok()) {
+    [[maybe_unused]] const int ignored = ftruncate(fd, end);
+  }
+  return status;
 }
 
 Status CheckWriteback(const std::string& path) {

@@ -1,23 +1,39 @@
-// Rewrites the pages of a file that exist only in the page cache, because their writeback failed.
+// Repairs the pages of a file whose writeback has failed.
 //
 // Linux reports a failed writeback to one sync, and marks the pages clean. They stay readable, and
 // later syncs succeed without writing them. So a restarted process would build on data that the next
-// reboot takes away. Every store that appends to a file calls this before it reads that file.
+// reboot takes away. Every store that appends to a file rewrites them before it reads that file.
+//
+// Once such pages leave the cache, ext4 fails to read them. After the next mount, they are zeros.
 //
 // Threads: any. Other processes may use the file meanwhile.
 // Cost: reads the file from the disk once, except its holes.
 #pragma once
 
+#include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "base/status.h"
 
 namespace lockstep {
 
+// What becomes of lost pages that have left the cache.
+enum class EvictedPages : std::uint8_t {
+  kAreDamage,
+  kBecomeZeros,  // for a store that acknowledges only synced data, and accepts a torn tail
+};
+
 // Afterwards, all that can be read from the file is durable. A missing file is no error. kIoError:
 // the disk still fails, or has failed since the file's last sync; the next call tries again.
 // kCorruption: the file syncs but cannot be read, as with a bad sector.
-[[nodiscard]] Status RewriteLostPages(const std::string& path);
+[[nodiscard]] Status RewriteLostPages(const std::string& path,
+                                      EvictedPages evicted = EvictedPages::kAreDamage);
+
+// Writes `bytes` at `end`, the size of the file, and syncs them. If that fails, it tries to truncate
+// the file at `end`, so that no reader meets lost pages.
+[[nodiscard]] Status AppendAndSync(int fd, const std::string& path, std::string_view bytes,
+                                   std::int64_t end);
 
 // kIoError if the kernel has failed to write the file, and no sync has reported that yet. Starts no
 // write, and waits for none. A missing file is no error.

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -58,7 +57,7 @@ Result<std::vector<ChunkFile>> ListChunkFiles(const std::string& data_directory)
 
 // A killed writer may have left its last chunk only in the page cache.
 Result<std::string> SyncAndRead(const std::string& path) {
-  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path));
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path, EvictedPages::kBecomeZeros));
   const auto file = OpenFile(path, O_RDONLY);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto size,
                             file ? FileBytes(file->get(), path) : std::unexpected(file.error()));
@@ -242,17 +241,9 @@ Status StandbyLogWriter::Write(const std::string& bytes) {
     file_bytes_ = 0;
     LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory_));
   }
-  Status status = WriteAt(file_.get(), path_, std::as_bytes(std::span(bytes)), file_bytes_);
-  if (status.ok()) {
-    status = SyncData(file_.get(), path_);
-  }
-  if (status.ok()) {
-    file_bytes_ += std::ssize(bytes);
-  } else {
-    // Blocks that the device has refused can be unreadable, which would stop the next start.
-    [[maybe_unused]] const int ignored = ftruncate(file_.get(), file_bytes_);
-  }
-  return status;
+  LOCKSTEP_RETURN_IF_ERROR(AppendAndSync(file_.get(), path_, bytes, file_bytes_));
+  file_bytes_ += std::ssize(bytes);
+  return Status::Ok();
 }
 
 }  // namespace lockstep

@@ -1,8 +1,8 @@
 // A standby's copy of the log: files of chunks, each named after the position at which it starts.
 //
 // The files are in DATA/cluster/standby, so a restore replaces them together with the snapshots and
-// history. Half-failure: a crash or a failed write leaves a torn tail. The writer then starts a new
-// file, and readers skip the tail.
+// history. Half-failure: a crash or a failed write can leave a torn tail. The writer then starts a
+// new file, and readers skip the tail.
 // Threads: one writer; another thread may trim the log meanwhile.
 #pragma once
 

@@ -117,7 +117,7 @@ class SqliteStore::Impl {
   Status Open() {
     LOCKSTEP_RETURN_IF_ERROR(CreateFile());
     // SQLite holds no lock on this file, and repeats a failed checkpoint from it.
-    LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(wal_path_));
+    LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(wal_path_, EvictedPages::kBecomeZeros));
     if (sqlite3_open_v2(path_.c_str(), &database_, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
                         nullptr) != SQLITE_OK) {
       return Failure();
@@ -215,8 +215,8 @@ class SqliteStore::Impl {
   }
 
  private:
-  // Removes what a failed commit has added: blocks that the device has refused can be unreadable,
-  // which would stop the next Open. The log had `bytes` at the commit `last`, so all its committed
+  // Removes what a failed commit has added: blocks that the device has refused can be unreadable
+  // (lost_pages.h). The log had `bytes` at the commit `last`, so all its committed
   // frames lie before that offset unless another process has committed since.
   void TruncateWal(const StorePoint& last, std::uintmax_t bytes) {
     if (!Run("BEGIN IMMEDIATE")) {

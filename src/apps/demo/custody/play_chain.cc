@@ -77,7 +77,7 @@ PlayChain::PlayChain(std::string path, sqlite3* database)
     : path_(std::move(path)), database_(database, sqlite3_close) {}
 
 Result<PlayChain> PlayChain::Open(const std::string& path, IfMissing if_missing) {
-  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path + "-wal"));
+  LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path + "-wal", EvictedPages::kBecomeZeros));
   sqlite3* database = nullptr;
   const int creates = if_missing == IfMissing::kCreate ? SQLITE_OPEN_CREATE : 0;
   const int opened =
