@@ -4,6 +4,8 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <cstdint>
+#include <fstream>
 #include <string>
 #include <thread>
 
@@ -12,6 +14,45 @@
 
 namespace lockstep::testing_system {
 namespace {
+
+// Aeron begins an election by waiting, without a time-out, until no counter describes a socket of the
+// old log. This makes the first counters look like the node's sockets, so that the wait never ends.
+bool LeakSocketCounters(pid_t node) {
+  std::ifstream maps(fmt::format("/proc/{}/maps", node));
+  std::string line;
+  while (std::getline(maps, line) && !line.ends_with("/cnc.dat")) {
+  }
+  const std::string path = line.substr(line.rfind(' ') + 1);
+  std::fstream file(fmt::format("/proc/{}/root{}", node, path),
+                    std::ios::in | std::ios::out | std::ios::binary);
+  const auto number_at = [&](std::streamoff offset) {
+    std::int32_t number = 0;
+    file.seekg(offset).read(reinterpret_cast<char*>(&number), sizeof(number));
+    return number;
+  };
+  const auto copy_number = [&](std::streamoff from, std::streamoff to) {
+    const std::int32_t number = number_at(from);
+    file.seekp(to).write(reinterpret_cast<const char*>(&number), sizeof(number));
+  };
+  // The layouts of Aeron's CncFileDescriptor and Agrona's CountersReader.
+  const std::streamoff metadata = 128 + number_at(4) + number_at(8);
+  const std::streamoff values = metadata + number_at(12);
+  const auto state_of = [&](std::streamoff counter) { return metadata + 512 * counter; };
+  const auto type_of = [&](std::streamoff counter) { return state_of(counter) + 4; };
+  const auto registration_of = [&](std::streamoff counter) { return values + 128 * counter + 8; };
+  constexpr std::int32_t kAllocated = 1;
+  constexpr std::int32_t kLocalSocketAddress = 14;
+  int leaked = 0;
+  for (int counter = 0; number_at(state_of(counter)) != 0; ++counter) {
+    if (number_at(state_of(counter)) == kAllocated &&
+        number_at(type_of(counter)) == kLocalSocketAddress) {
+      copy_number(registration_of(counter), registration_of(leaked));
+      copy_number(type_of(counter), type_of(leaked));
+      ++leaked;
+    }
+  }
+  return leaked > 0 && file.flush().good();
+}
 
 class FaultyNetworkTest : public FaultTest {
  protected:
@@ -115,6 +156,20 @@ TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsRestarts) {
   ASSERT_TRUE(network().Drop(Follower(AwaitLeader()), "meta l4proto udp").ok());
   AwaitLine("the election has made no progress here");
   ASSERT_TRUE(network().Heal().ok());
+  AwaitCompleteLogs();
+  StopAndCompare();
+}
+
+// The node never gets to report that it has lost its leader. This test takes 40 s too.
+TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsInItsFirstCycleRestarts) {
+  StartTraders(25);
+  AwaitCompleteLogs();
+  const int follower = Follower(AwaitLeader());
+  ASSERT_TRUE(LeakSocketCounters(cluster().pid(follower)));
+  ASSERT_TRUE(network().Drop(follower, "meta l4proto udp").ok());
+  AwaitLine("leader heartbeat timeout");
+  ASSERT_TRUE(network().Heal().ok());
+  ASSERT_NO_FATAL_FAILURE(AwaitLine("the election has made no progress here"));
   AwaitCompleteLogs();
   StopAndCompare();
 }

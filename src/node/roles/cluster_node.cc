@@ -351,10 +351,14 @@ void ClusterNode::Watch() {
 
 // Restarts without a clean shutdown, because the sequencer thread may be the one that hangs.
 void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
-  const ElectionProgress own = {.is_electing = parts_.leadership.leader() < 0 && WaitsFor().empty(),
+  const std::int64_t now_ns = parts_.clock.MonotonicNs();
+  // An election can hang in the duty cycle that starts it, while the old leader is still published.
+  const bool knows_leader =
+      parts_.leadership.leader() >= 0 && now_ns - parts_.sequencer.last_cycle_ns() < kNsPerSecond;
+  const ElectionProgress own = {.is_electing = !knows_leader && WaitsFor().empty(),
                                 .log_end = parts_.sequencer.log_state().value_or(LogState()).end,
                                 .applied = parts_.driver.applied_position()};
-  if (stall_rule_.HasStalled(own, others, parts_.clock.MonotonicNs())) {
+  if (stall_rule_.HasStalled(own, others, now_ns)) {
     LogError("cluster",
              "the election has made no progress here for 30 s, so this node is restarting (Aeron's "
              "election state: {})",

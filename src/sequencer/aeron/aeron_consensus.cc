@@ -113,6 +113,7 @@ std::size_t AeronConsensus::RunModule() {
   }
   PublishModuleState();
   const std::int64_t now_ns = options_.clock->MonotonicNs();
+  last_cycle_ns_.store(now_ns, std::memory_order_relaxed);
   hold_.OnDutyCycle(block_, now_ns);
   pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
   snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);

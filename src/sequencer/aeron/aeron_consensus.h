@@ -54,6 +54,7 @@ class AeronConsensus final : public AeronConsensusHost {
   [[nodiscard]] std::optional<LogState> log_state() const;
   [[nodiscard]] std::int64_t log_term() const { return log_term_.load(); }
   [[nodiscard]] std::int64_t election_state() const { return election_state_.load(); }
+  [[nodiscard]] std::int64_t last_cycle_ns() const { return last_cycle_ns_.load(); }
   [[nodiscard]] Role role() const { return role_.load(std::memory_order_acquire); }
   [[nodiscard]] std::int64_t term() const { return term_.load(); }
   [[nodiscard]] std::int64_t committed_position() const {
@@ -97,6 +98,7 @@ class AeronConsensus final : public AeronConsensusHost {
   std::atomic<std::int64_t> term_{-1};
   std::atomic<std::int64_t> committed_{0};
   std::atomic<std::int64_t> election_state_{kAeronElectionInit};
+  std::atomic<std::int64_t> last_cycle_ns_{0};
   std::atomic<std::uint32_t> rules_{0};
   std::atomic<bool> snapshot_requested_{false};
   // The fields of log_state. A reader that mixes two duty cycles still sees some member's log.

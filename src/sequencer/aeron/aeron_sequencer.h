@@ -89,6 +89,8 @@ class AeronSequencer final : public Sequencer {
   [[nodiscard]] std::optional<LogState> log_state() const { return consensus_.log_state(); }
   // The code of Aeron's ElectionState after the last finished duty cycle, for messages.
   [[nodiscard]] std::int64_t election_state() const { return consensus_.election_state(); }
+  // The monotonic time at which that duty cycle finished. The role and the leader are as old.
+  [[nodiscard]] std::int64_t last_cycle_ns() const { return consensus_.last_cycle_ns(); }
   // Valid once log_state() has a value.
   [[nodiscard]] LogDoubt log_doubt() const { return guard_.doubt(); }
   // While its log is in doubt, this node votes only for members that reach the floor
