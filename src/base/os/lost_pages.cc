@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <linux/fiemap.h>
 #include <linux/fs.h>
+#include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -10,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -17,6 +19,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <thread>
 
 #include "base/logging.h"
 #include "base/os/posix_file.h"
@@ -33,6 +36,28 @@ struct alignas(4'096) CachePiece {
   std::array<std::byte, kCachePieceBytes> other;
 };
 
+// `kind` is LOCK_SH or LOCK_EX. The descriptor is closed if the file is missing.
+Result<FileDescriptor> OpenAndLock(const std::string& path, int kind) {
+  constexpr std::chrono::milliseconds kPause{2};
+  auto file = OpenFile(path, O_RDONLY);
+  if (!file && file.error().code() == StatusCode::kNotFound) {
+    return FileDescriptor();
+  }
+  for (std::chrono::milliseconds waited{0}; file && flock(file->get(), kind | LOCK_NB) != 0;
+       waited += kPause) {
+    if (errno != EWOULDBLOCK || waited >= std::chrono::minutes(1)) {
+      return std::unexpected(IoError(path, "flock", errno));
+    }
+    std::this_thread::sleep_for(kPause);
+  }
+  return file;
+}
+
+// The path may name another file by now: SQLite deletes its log, and creates a new one.
+Result<FileDescriptor> Reopen(int file, int flags) {
+  return OpenFile("/proc/self/fd/" + std::to_string(file), flags);
+}
+
 // Whether the file system knows that no write of this byte has ever reached the disk.
 bool WasNeverStored(int file, std::int64_t offset) {
   alignas(fiemap) std::array<std::byte, sizeof(fiemap) + sizeof(fiemap_extent)> buffer{};
@@ -45,8 +70,8 @@ bool WasNeverStored(int file, std::int64_t offset) {
 }
 
 // Makes a hole of each unreadable block that was never stored. A bad sector stays unreadable.
-void ZeroEvictedPages(const std::string& path, std::int64_t begin, std::int64_t end) {
-  const auto file = OpenFile(path, O_RDWR);
+void ZeroEvictedPages(const std::string& path, int locked, std::int64_t begin, std::int64_t end) {
+  const auto file = Reopen(locked, O_RDWR);
   struct stat about{};
   if (!file || fstat(file->get(), &about) != 0) {
     return;
@@ -77,7 +102,7 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
   const auto cached = std::span(piece.cached).first(static_cast<std::size_t>(end - offset));
   auto read = ReadAt(file, path, cached, offset);
   if (!read && evicted == EvictedPages::kBecomeZeros) {
-    ZeroEvictedPages(path, offset, end);
+    ZeroEvictedPages(path, file, offset, end);
     read = ReadAt(file, path, cached, offset);
   }
   if (!read) {
@@ -90,7 +115,7 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
                static_cast<ssize_t>(size) &&
            std::memcmp(piece.other.data(), piece.cached.data(), size) == 0;
   };
-  // If the cache has changed since, the difference comes from a writer.
+  // If the cache has changed since, the difference comes from a writer without the lock.
   if (reads_the_same(direct) || !reads_the_same(file)) {
     return Status::Ok();
   }
@@ -98,7 +123,7 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
   WriteLog(LogLevel::kWarning, "storage",
            path + ": the disk lacks data after offset " + std::to_string(offset) +
                ", which is written again");
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, OpenFile(path, O_WRONLY));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, Reopen(file, O_WRONLY));
   // The file system must forget where it has placed the pages, because it may not have kept that.
   posix_fadvise(file, offset, kCachePieceBytes, POSIX_FADV_DONTNEED);
   return WriteAt(writer.get(), path, cached.first(size), offset);
@@ -107,22 +132,26 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
 }  // namespace
 
 Status RewriteLostPages(const std::string& path, EvictedPages evicted) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenAndLock(path, LOCK_EX));
+  if (!file.IsOpen()) {
+    return Status::Ok();
   }
-  LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), path));
-  const auto direct = OpenFile(path, O_RDONLY | O_DIRECT);
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(file.get(), path));
+  const auto direct = Reopen(file.get(), O_RDONLY | O_DIRECT);
   if (!direct) {
     return Status::Ok();  // the file system has no disk behind its cache, or does not show it
   }
   const auto piece = std::make_unique_for_overwrite<CachePiece>();
-  for (std::int64_t at = 0; (at = lseek(file->get(), at, SEEK_DATA)) >= 0; at += kCachePieceBytes) {
+  for (std::int64_t at = 0; (at = lseek(file.get(), at, SEEK_DATA)) >= 0; at += kCachePieceBytes) {
     at -= at % kCachePieceBytes;
     LOCKSTEP_RETURN_IF_ERROR(
-        RewritePieceIfLost(path, file->get(), direct->get(), at, evicted, *piece));
+        RewritePieceIfLost(path, file.get(), direct->get(), at, evicted, *piece));
   }
-  return SyncData(file->get(), path);
+  return SyncData(file.get(), path);
+}
+
+Result<FileDescriptor> LockOutRepairs(const std::string& path) {
+  return OpenAndLock(path, LOCK_SH);
 }
 
 Status AppendAndSync(int fd, const std::string& path, std::string_view bytes, std::int64_t end) {

@@ -6,7 +6,7 @@
 //
 // Once such pages leave the cache, ext4 fails to read them. After the next mount, they are zeros.
 //
-// Threads: any. Other processes may use the file meanwhile.
+// Threads: any. Other processes may read the file meanwhile. To write it, they need LockOutRepairs.
 // Cost: reads the file from the disk once, except its holes.
 #pragma once
 
@@ -14,6 +14,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep {
@@ -29,6 +30,11 @@ enum class EvictedPages : std::uint8_t {
 // kCorruption: the file syncs but cannot be read, as with a bad sector.
 [[nodiscard]] Status RewriteLostPages(const std::string& path,
                                       EvictedPages evicted = EvictedPages::kAreDamage);
+
+// Makes RewriteLostPages wait until the descriptor is closed, so that it cannot overwrite new data with
+// what it has read before. Writers do not exclude each other. Either side gives up after a minute,
+// with kIoError. A missing file is no error.
+[[nodiscard]] Result<FileDescriptor> LockOutRepairs(const std::string& path);
 
 // Writes `bytes` at `end`, the size of the file, and syncs them. If that fails, it tries to truncate
 // the file at `end`, so that no reader meets lost pages.

@@ -118,6 +118,7 @@ class SqliteStore::Impl {
     LOCKSTEP_RETURN_IF_ERROR(CreateFile());
     // SQLite holds no lock on this file, and repeats a failed checkpoint from it.
     LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(wal_path_, EvictedPages::kBecomeZeros));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto writing, LockOutRepairs(wal_path_));
     if (sqlite3_open_v2(path_.c_str(), &database_, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
                         nullptr) != SQLITE_OK) {
       return Failure();
@@ -195,6 +196,7 @@ class SqliteStore::Impl {
 
   Status Commit(std::span<const RecordWrite> writes) {
     const std::lock_guard lock(mutex_);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto writing, LockOutRepairs(wal_path_));
     if (!Run("BEGIN IMMEDIATE")) {
       return Failure();
     }

@@ -78,6 +78,7 @@ PlayChain::PlayChain(std::string path, sqlite3* database)
 
 Result<PlayChain> PlayChain::Open(const std::string& path, IfMissing if_missing) {
   LOCKSTEP_RETURN_IF_ERROR(RewriteLostPages(path + "-wal", EvictedPages::kBecomeZeros));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto writing, LockOutRepairs(path + "-wal"));
   sqlite3* database = nullptr;
   const int creates = if_missing == IfMissing::kCreate ? SQLITE_OPEN_CREATE : 0;
   const int opened =
@@ -212,6 +213,7 @@ void PlayChain::ChangeHoldings(const std::string& asset, Int128 change_e8) {
 }
 
 Status PlayChain::Transact(const std::function<void()>& work) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto writing, LockOutRepairs(path_ + "-wal"));
   Sql("BEGIN IMMEDIATE");
   work();
   Sql("COMMIT");
