@@ -18,12 +18,14 @@
 #include "node/recovery/history_repair.h"
 #include "node/recovery/skip_setting.h"
 #include "node/services/service_setup.h"
+#include "sequencer/directory_lock.h"
 
 namespace lockstep {
 namespace {
 
 // A node that has not caught up after this time serves the data that it has.
 constexpr std::int64_t kMaxCatchUpNs = 60'000 * kNsPerMs;
+constexpr std::int64_t kPreviousProcessWaitNs = 3 * kNsPerSecond;
 
 // Wrong data is not a wrong setting: a supervisor may try again.
 Status PrepareData(NodeRole& role) {
@@ -106,11 +108,17 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::OpenStores(
   if (error) {
     return Error(StatusCode::kIoError, config.data_directory + ": " + error.message());
   }
+  static const SystemClock system_clock;  // the process's own clock does not exist yet
+  // Opening a store repairs its end, which would cut off what a running process is writing there.
+  if (const auto lock =
+          LockDataDirectory(config.data_directory, system_clock, kPreviousProcessWaitNs);
+      !lock) {
+    return std::unexpected(lock.error());
+  }
   LOCKSTEP_ASSIGN_OR_RETURN(auto keys,
                             NodeKeys::Open(config, config.dev && BeginsNewMarket(config)));
-  static const SystemClock audit_clock;  // the process's own clock does not exist yet
   LOCKSTEP_ASSIGN_OR_RETURN(
-      auto audit, AuditLog::Open(data_part::kAuditLog.In(config.data_directory), audit_clock));
+      auto audit, AuditLog::Open(data_part::kAuditLog.In(config.data_directory), system_clock));
   if (const std::string& torn = audit->torn_tail(); !torn.empty()) {
     LogWarning("audit", "{}", torn);
   }

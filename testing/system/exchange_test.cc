@@ -14,6 +14,7 @@
 #include <thread>
 
 #include "apps/bots/tape_market.h"
+#include "base/os/text_file.h"
 #include "client/command_builder.h"
 #include "client/rest/spot_api.h"
 #include "client/wire.h"
@@ -269,9 +270,13 @@ TEST_F(ExchangeTest, NamesAnUnknownSubcommand) {
 TEST_F(ExchangeTest, SecondProcessCannotUseTheSameDirectory) {
   const auto first = StartExchange();
   ASSERT_NE(first, nullptr);
+  const std::string audit_log = data() + "/audit.log";
+  const std::string half_written_line = R"({"n":)";
+  std::ofstream(audit_log, std::ios::app) << half_written_line;
   const Finished second = RunLockstep(
       {"exchange", "--data", data(), "--listen", "127.0.0.1:0", "--sbe", "127.0.0.1:0", "--dev"});
   EXPECT_EQ(second.exit_code, 1) << second.output;
+  EXPECT_TRUE(ReadWholeTextFile(audit_log).value().ends_with(half_written_line));
   EXPECT_EQ(HttpGet(first->http_address(), "/healthz").status, 200);
 }
 
