@@ -351,14 +351,12 @@ void ClusterNode::Watch() {
 
 // Restarts without a clean shutdown, because the sequencer thread may be the one that hangs.
 void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
-  const std::int64_t now_ns = parts_.clock.MonotonicNs();
-  // An election can hang in the duty cycle that starts it, while the old leader is still published.
-  const bool knows_leader =
-      parts_.leadership.leader() >= 0 && now_ns - parts_.sequencer.last_cycle_ns() < kNsPerSecond;
-  const ElectionProgress own = {.is_electing = !knows_leader && WaitsFor().empty(),
+  const ElectionProgress own = {.names_leader = parts_.leadership.leader() >= 0,
+                                .is_held = !WaitsFor().empty(),
                                 .log_end = parts_.sequencer.log_state().value_or(LogState()).end,
                                 .applied = parts_.driver.applied_position()};
-  if (stall_rule_.HasStalled(own, others, now_ns)) {
+  if (stall_rule_.HasStalled(own, parts_.sequencer.last_cycle_ns(), others,
+                             parts_.clock.MonotonicNs())) {
     LogError("cluster",
              "the election has made no progress here for 30 s, so this node is restarting (Aeron's "
              "election state: {})",

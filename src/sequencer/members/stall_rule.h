@@ -2,7 +2,8 @@
 // process restart ends them.
 //
 // A node has stalled if, for kStallNs, it has known no leader and its log and state have not
-// advanced, although a majority of members could take part.
+// advanced, although a majority of members could take part. A node whose sequencer thread is stuck
+// knows no leader: an election can hang in the duty cycle that starts it, while the old one is still named.
 // Threads: one.
 #pragma once
 
@@ -17,7 +18,8 @@
 namespace lockstep {
 
 struct ElectionProgress {
-  bool is_electing = false;  // the node knows no leader, and is not held
+  bool names_leader = false;
+  bool is_held = false;
   LastEntry log_end{};
   std::int64_t applied = 0;
 
@@ -32,9 +34,10 @@ class StallRule {
   explicit StallRule(std::size_t cluster_size) : cluster_size_(cluster_size) {}
 
   // Call this a few times a second, with monotonic time, once the node has loaded its snapshot.
-  // `others` holds the members that have responded recently.
-  [[nodiscard]] bool HasStalled(const ElectionProgress& own, std::span<const NodeStatus> others,
-                                std::int64_t now_ns);
+  // `last_cycle_ns` is when the sequencer thread last finished a duty cycle. `others` holds the
+  // members that have responded recently.
+  [[nodiscard]] bool HasStalled(const ElectionProgress& own, std::int64_t last_cycle_ns,
+                                std::span<const NodeStatus> others, std::int64_t now_ns);
 
  private:
   const std::size_t cluster_size_;
