@@ -32,13 +32,14 @@ def names(text: str) -> dict[str, str | None]:
     return found
 
 
-def groups(paths: list[str]) -> list[int]:
+def groups(paths: list[str], scale: int = 1) -> list[int]:
+    """`scale` multiplies the sizes of the groups."""
     numbers: list[int] = []
     taken: list[dict[str, str | None]] = []
     for path in paths:
         with open(path, encoding="utf-8") as file:
             own = names(file.read())
-        limit = MAX_TESTS_IN_GROUP if path.endswith("_test.cc") else MAX_IN_GROUP
+        limit = scale * (MAX_TESTS_IN_GROUP if path.endswith("_test.cc") else MAX_IN_GROUP)
         fitting = (number for number, others in enumerate(taken)
                    if numbers.count(number) < limit and all(line is not None and others[name] == line for name, line in own.items() if name in others))
         numbers.append(next(fitting, len(taken)))

@@ -37,6 +37,8 @@ TIDY = "clang-tidy-22"
 CLANG_HEADERS = "/usr/lib/llvm-22/include"
 PLUGIN = "tools/checks/own_code.cc"
 HEADERS = r"(^|/)(src|include|bench|testing)/.*"
+# Each unit parses its headers again, so the linter's are larger than the build's.
+UNIT_SCALE = 3
 # The analyzer reports RapidJSON's own allocators as leaks and double frees.
 RAPIDJSON_CHECKS = ",-clang-analyzer-cplusplus.NewDelete*,-clang-analyzer-cplusplus.PlacementNew,-clang-analyzer-unix.Malloc"
 LINT_CHECKS = "-clang-analyzer-*"
@@ -170,7 +172,9 @@ class Linter:
         return ANALYZER_CHECKS + (RAPIDJSON_CHECKS if re.search(r"rapidjson/|protocol/text/json_reader\.h", self.key.text(path)) else "")
 
     def settings_of(self, path: str) -> tuple[str, ...]:
-        return self.commands.target[path], self.commands.flags[path], self.checks_of(path)
+        # The analyzer's time goes into functions, not headers, so larger units would gain it little.
+        part = self.commands.target[path] if self.analyzes else "/".join(os.path.dirname(path).split("/")[:2])
+        return part, self.commands.flags[path], self.checks_of(path)
 
     def marker_of(self, unit: list[str]) -> str:
         """The file whose existence says that the unit is clean."""
@@ -223,7 +227,8 @@ def main():
         return 1
 
     wanted = [path for path in wanted if not (args.analyzer and is_test(path))]
-    units = [[path] for path in wanted] if args.each or args.fix or set(args.files) & set(wanted) else units_of(root, wanted, linter.settings_of)
+    alone = args.each or args.fix or set(args.files) & set(wanted)
+    units = [[path] for path in wanted] if alone else units_of(root, wanted, linter.settings_of, 1 if args.analyzer else UNIT_SCALE)
     todo = [unit for unit in units if args.fix or not os.path.exists(linter.marker_of(unit))]
 
     bad, reported = 0, set()

@@ -12,14 +12,14 @@ COMPILE_ERROR = "[clang-diagnostic-error]"
 unity_groups = runpy.run_path(str(Path(__file__).resolve().parents[2] / "cmake/unity_groups.py"))["groups"]
 
 
-def units_of(root: str, paths: list[str], settings_of: Callable[[str], Hashable]) -> list[list[str]]:
-    """The files of a unit have the same settings, and no private name in common."""
+def units_of(root: str, paths: list[str], settings_of: Callable[[str], Hashable], scale: int) -> list[list[str]]:
+    """The files of a unit have the same settings, and no private name in common. At `scale` 1, a unit is as large as one of the build."""
     alike = defaultdict(list)
     for path in paths:
         alike[settings_of(path)].append(path)
     units = defaultdict(list)
     for settings, files in alike.items():
-        for path, number in zip(files, unity_groups([os.path.join(root, path) for path in files]), strict=True):
+        for path, number in zip(files, unity_groups([os.path.join(root, path) for path in files], scale), strict=True):
             units[settings, number].append(path)
     return list(units.values())
 

@@ -15,7 +15,7 @@ namespace {
 
 using namespace std::string_literals;
 
-std::string Utf16(std::u16string_view text, bool big_endian) {
+std::string EncodeUtf16(std::u16string_view text, bool big_endian) {
   std::string bytes;
   for (const char16_t unit : text) {
     const char high = static_cast<char>(unit >> 8U);
@@ -32,15 +32,15 @@ TEST(PlainTextTest, NormalizesEncodingAndLineEndings) {
   EXPECT_EQ(PlainText("\xEF\xBB\xBF" + plain, "x").value(), plain);
   EXPECT_EQ(PlainText("a\r\nb\rc\r\n", "x").value(), "a\nb\nc\n");
   for (const bool big_endian : {false, true}) {
-    EXPECT_EQ(PlainText(Utf16(u"\uFEFF" + wide, big_endian), "x").value(), plain);
+    EXPECT_EQ(PlainText(EncodeUtf16(u"\uFEFF" + wide, big_endian), "x").value(), plain);
     // Without the byte-order mark.
-    EXPECT_EQ(PlainText(Utf16(wide, big_endian), "x").value(), plain);
+    EXPECT_EQ(PlainText(EncodeUtf16(wide, big_endian), "x").value(), plain);
   }
 }
 
 TEST(PlainTextTest, PlainLineAcceptsAnyInput) {
   EXPECT_EQ(PlainLine("\xEF\xBB\xBFsecret \r"), "secret ");
-  EXPECT_EQ(PlainLine(Utf16(u"\uFEFFsecret\r", false)), "secret");
+  EXPECT_EQ(PlainLine(EncodeUtf16(u"\uFEFFsecret\r", false)), "secret");
   EXPECT_EQ(PlainLine("BZh91AY& is a password"), "BZh91AY& is a password");
   EXPECT_EQ(PlainLine(""), "");
 }
