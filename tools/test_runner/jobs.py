@@ -11,6 +11,7 @@ from pathlib import Path
 from tiers import Tier, suite_of
 
 TIMEOUT_S = 1800
+TIMEOUT_PER_FURTHER_FILE_S = 60
 PYTEST_JOBS_PER_WORKER = 3
 BROWSERS = ("chromium-headless-shell", "chromium")
 # Six or nine nodes under load. Beside another cluster on two cores, all of them can end up in endless elections.
@@ -39,6 +40,10 @@ class Job:
     file_count: int = 1
     test_count: int = 1  # of a job without a report
     missing: str = ""  # why this machine cannot run the job
+
+    @property
+    def timeout_s(self) -> int:
+        return TIMEOUT_S + TIMEOUT_PER_FURTHER_FILE_S * (self.file_count - 1)
 
 
 def ctest_jobs(build: Path, executables: set[str]) -> list[Job]:

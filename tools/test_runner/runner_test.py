@@ -110,8 +110,8 @@ class Tiers(unittest.TestCase):
         """Pytest deselects every test whose name starts with the given one."""
         for file, suite in SCRIPTS.items():
             tests = tests_of(file)
-            for exception in suite.exceptions:
-                self.assertEqual([test for test in tests if test.startswith(exception)], [exception])
+            for name in (exception.partition("[")[0] for exception in suite.exceptions):
+                self.assertEqual([test for test in tests if test.startswith(name)], [name])
 
     def test_ci_runs_a_test_of_each_guarantee(self):
         page = (ROOT / "docs/learn/guarantees.md").read_text()
@@ -128,7 +128,7 @@ class Tiers(unittest.TestCase):
         for name, suite in SUITES.items():
             tests = [*tests_of(name), f"{name}.2_loops"] if suite.exceptions else []
             for pattern in suite.exceptions:
-                self.assertTrue(any(fnmatchcase(test, pattern.split("/")[0]) for test in tests), pattern)  # a parameter follows the /
+                self.assertTrue(any(fnmatchcase(test, re.split(r"[/\[]", pattern)[0]) for test in tests), pattern)  # without its parameter
 
     def test_only_tests_outside_the_quick_tier_get_other_programs(self):
         self.assertEqual([select(ROOT, [name]).needs_other_programs() for name in ("quick", "src/base", "src/services/store/etcd", "all")], [False, False, True, True])

@@ -12,7 +12,7 @@ from collections.abc import Generator
 from dataclasses import dataclass
 from pathlib import Path
 
-from jobs import RUN_ALONE, TIMEOUT_S, Job, Lane
+from jobs import RUN_ALONE, Job, Lane
 
 GIB_PER_CLUSTER = 3
 COMPUTE_NICENESS = 5
@@ -111,7 +111,7 @@ class Scheduler:
         if job.lane is Lane.COMPUTE:
             # Servers wake up thousands of times while they wait, so lower the priority of compute jobs to keep a core available.
             os.setpriority(os.PRIO_PGRP, process.pid, os.nice(0) + COMPUTE_NICENESS)
-        limit = threading.Timer(TIMEOUT_S, kill_group, [process.pid])
+        limit = threading.Timer(job.timeout_s, kill_group, [process.pid])
         limit.daemon = True
         limit.start()
         _, status, usage = os.wait4(process.pid, 0)

@@ -1,8 +1,8 @@
 """The tier of each test. `./dev test` runs the quick tier, `./dev test TIER` another one, and `./dev test all` all three.
 
 quick  needs nothing but the compiler, GoogleTest and what the demo needs: no browser, third-party client, other server or namespace.
-rest   is what else CI runs. It has a test on real nodes for each guarantee (docs/learn/guarantees.md), and the upgrades from released programs.
-soak   has the other tests that start clusters, for which CI has no time."""
+rest   is what else CI runs. It has a test on real nodes for each guarantee (docs/learn/guarantees.md), and some upgrades from released programs.
+soak   has what CI has no time for: the other tests that start clusters, further seeds, and slow searches for planted faults."""
 
 from dataclasses import dataclass
 from enum import Enum
@@ -17,7 +17,8 @@ class Tier(Enum):
 
 @dataclass(frozen=True)
 class Suite:
-    """An executable or a script file. An exception is a pattern of `Suite.Test` in an executable, and a function's whole name in a pytest file."""
+    """An executable or a script file. An exception is a pattern of `Suite.Test` in an executable.
+    In a pytest file, it is a function's whole name, with or without the id of a parameter."""
 
     tier: Tier
     exceptions: tuple[str, ...]
@@ -65,14 +66,14 @@ SUITES = {
     "failover_test": quick(),
     "differential_test": rest("DifferentialTest.EngineAndModelAgreeOnEveryEvent"),
     "simulation_test": rest("Simulation.EachKindOfRunOnce", "Simulation.ASeedIsDeterministic"),
-    "continuity_test": rest(),
+    "continuity_test": rest_but_soak("*ContinuityWithout.*"),
     "contracts_test": rest(),
     "deploy_test": rest(),
     "fairness_test": rest(),
     "faults_test": soak("DamageTest.RecoversFromDamagedAeronFiles", "DataLossTest.NodeThatLostPowerDoesNotVote", "DataLossTest.NodeWithAnEmptyDiskDoesNotVote",
-                        "PowerTest.WithFileSyncNothingIsLostAndAMajorityIsEnough", "*MixedFaultsTest.NothingIsLost/1", "FragmentsTest.*", "SegmentPowerTest.*",
-                        "UpgradedDataLossTest.*", "LostPagesTest.*"),
-    "history_recording_test": rest(),
+                        "PowerTest.WithFileSyncNothingIsLostAndAMajorityIsEnough", "*MixedFaultsTest.NothingIsLost/1", "FragmentsTest.AFollowerGets*",
+                        "SegmentPowerTest.*", "LostPagesTest.*"),
+    "history_recording_test": rest_but_soak("*HistoryPackingTest.StoresTheSameRowsAsWithoutBlocks/[23]"),
     "hostile_test": rest(),
     "market_feed_test": rest(),
     "protocol_doc_test": rest(),
@@ -83,7 +84,7 @@ SUITES = {
     "support_test": rest(),
     "system_test": rest(),
     "three_nodes_test": soak("BackupTest.RestoresAClusterThatLostAllDisks", "ClusterKillsTest.NothingIsAcknowledgedWithoutAMajority",
-                             "ClusterKillsTest.RepeatedNonce*", "ClusterPartitionTest.*", "ClusterTornLogTest.*", "ClusterUpgradeTest.*",
+                             "ClusterKillsTest.RepeatedNonce*", "ClusterPartitionTest.*", "ClusterTornLogTest.*",
                              "ContractTest.JanuaryReplay*", "ContractTest.OthersAreServed*", "HealTest.DivergedFollowerHealsItself",
                              "SharedClusterTest.*", "TriggersTest.*", "UnansweredRequestsTest.*"),
     "tools_program_test": rest(),
@@ -101,7 +102,7 @@ SCRIPTS = {
     "test_ageing.py": soak(),
     "test_bundles.py": rest_but_soak("test_prometheus_scrapes_an_edge_with_a_public_certificate"),
     "test_busy_migration.py": soak(),
-    "test_continuity.py": soak("test_a_release_with_sqlite_moves_into_the_log_while_a_bot_trades"),
+    "test_continuity.py": soak(),
     "test_continuous_backup.py": soak("test_a_sound_backup_is_verified_and_its_age_is_checked", "test_a_restore_to_a_second_before_a_wrong_deposit"),
     "test_coordinator_losses.py": soak(),
     "test_disk_errors.py": soak(),
@@ -114,13 +115,17 @@ SCRIPTS = {
     "test_futures_clients.py": soak(),
     "test_futures_cluster.py": soak(),
     "test_greedy.py": rest_but_soak("test_a_limit_holds_and_its_absence_is_found"),
+    "test_history_upgrade.py": soak(),
     "test_import_failover.py": soak(),
     "test_key_hold.py": soak("test_a_revived_key_gets_in_on_no_port"),
     "test_liabilities.py": rest_but_soak("test_nodes_backups_and_urls_give_the_nodes_own_digest"),
     "test_market_makers.py": soak(),
     "test_market_moves.py": soak(),
     "test_member_names.py": soak(),
-    "test_old_clusters.py": soak("test_old_snapshots_and_terms_leave_no_trace"),
+    # In these four, each part meets each other part of the other release.
+    "test_mixed_releases.py": soak(*(f"test_programs_keep_working[{a}_A-{b}_B-{coordinator}_coordinator-{edge}_edge]" for a, b, coordinator, edge in
+                                     map(str.split, ("old old new new", "old new new old", "new old old new", "new new old old")))),
+    "test_old_clusters.py": soak(),
     "test_one_operator.py": rest_but_soak("test_without_the_coordinators_rule_the_test_finds_thefts",
                                           "test_without_the_rule_on_wallets_the_test_finds_thefts"),
     "test_operator_tools.py": soak("test_backup_explains_a_standalone_exchange", "test_an_upgrade_needs_only_the_printed_commands"),
