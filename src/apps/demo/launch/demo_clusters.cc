@@ -30,6 +30,7 @@
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "client/routing/partition_map.h"
+#include "protocol/rules.h"
 #include "protocol/text/json_reader.h"
 #include "sequencer/members/node_status.h"
 
@@ -180,9 +181,10 @@ Status DemoClusters::StartNodes() {
   return Status::Ok();
 }
 
-// A node is ready before its cluster has a leader, which then creates the assets and accounts.
+// A node is ready before its cluster has a leader, which then creates the assets and accounts, and
+// activates the rules, in either order.
 Status DemoClusters::AwaitDevMarket(std::string_view cluster) const {
-  return processes_.Await(fmt::format("cluster {} to create its accounts", cluster), [&] {
+  return processes_.Await(fmt::format("cluster {} to open its market", cluster), [&] {
     const std::optional<int> leader = nodes_ == 1 ? 0 : SettledLeader(cluster);
     return leader &&
            StatusOfResponse(DemoAdminClient(HttpAddress(cluster, *leader), keys_directory())
@@ -241,7 +243,8 @@ std::optional<int> DemoClusters::SettledLeader(std::string_view cluster) const {
   for (int member = 0; member < nodes_; ++member) {
     const auto status =
         ParseNodeStatus(FetchBody(HttpAddress(cluster, member), "/cluster/v1/status"));
-    if (!status || status->phase != NodePhase::kServing || status->is_held || status->leader < 0 ||
+    if (!status || status->phase != NodePhase::kServing || status->is_held ||
+        status->rules < kNewestRules || status->leader < 0 ||
         status->leader != leader.value_or(status->leader) ||
         (status->leader == member ? !status->takes_commands
                                   : status->role != ClusterRole::kFollower)) {

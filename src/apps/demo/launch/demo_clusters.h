@@ -40,7 +40,7 @@ class DemoClusters {
   [[nodiscard]] static std::string NodeName(std::string_view cluster, int member);
 
   [[nodiscard]] Result<PartitionMap> FetchMap() const;
-  // The member that accepts commands; nullopt unless all other members follow it.
+  // The member that accepts commands; nullopt unless all others follow it, under the newest rules.
   [[nodiscard]] std::optional<int> SettledLeader(std::string_view cluster) const;
 
  private:
