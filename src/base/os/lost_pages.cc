@@ -53,9 +53,14 @@ Result<FileDescriptor> OpenAndLock(const std::string& path, int kind) {
   return file;
 }
 
-// The path may name another file by now: SQLite deletes its log, and creates a new one.
-Result<FileDescriptor> Reopen(int file, int flags) {
-  return OpenFile("/proc/self/fd/" + std::to_string(file), flags);
+// Fails if the path names another file by now: SQLite deletes its log, and creates a new one.
+Result<FileDescriptor> Reopen(const std::string& path, int file, int flags) {
+  auto again = OpenFile(path, flags);
+  if (struct stat was{}, is{}; again && (fstat(file, &was) != 0 || fstat(again->get(), &is) != 0 ||
+                                         was.st_ino != is.st_ino)) {
+    return Error(StatusCode::kIoError, path + ": replaced during its repair");
+  }
+  return again;
 }
 
 // Whether the file system knows that no write of this byte has ever reached the disk.
@@ -71,7 +76,7 @@ bool WasNeverStored(int file, std::int64_t offset) {
 
 // Makes a hole of each unreadable block that was never stored. A bad sector stays unreadable.
 void ZeroEvictedPages(const std::string& path, int locked, std::int64_t begin, std::int64_t end) {
-  const auto file = Reopen(locked, O_RDWR);
+  const auto file = Reopen(path, locked, O_RDWR);
   struct stat about{};
   if (!file || fstat(file->get(), &about) != 0) {
     return;
@@ -123,7 +128,7 @@ Status RewritePieceIfLost(const std::string& path, int file, int direct, std::in
   WriteLog(LogLevel::kWarning, "storage",
            path + ": the disk lacks data after offset " + std::to_string(offset) +
                ", which is written again");
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, Reopen(file, O_WRONLY));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto writer, Reopen(path, file, O_WRONLY));
   // The file system must forget where it has placed the pages, because it may not have kept that.
   posix_fadvise(file, offset, kCachePieceBytes, POSIX_FADV_DONTNEED);
   return WriteAt(writer.get(), path, cached.first(size), offset);
@@ -137,9 +142,9 @@ Status RewriteLostPages(const std::string& path, EvictedPages evicted) {
     return Status::Ok();
   }
   LOCKSTEP_RETURN_IF_ERROR(SyncData(file.get(), path));
-  const auto direct = Reopen(file.get(), O_RDONLY | O_DIRECT);
+  const auto direct = Reopen(path, file.get(), O_RDONLY | O_DIRECT);
   if (!direct) {
-    return Status::Ok();  // the file system has no disk behind its cache, or does not show it
+    return Status::Ok();  // the file is deleted, or its file system shows no disk behind the cache
   }
   const auto piece = std::make_unique_for_overwrite<CachePiece>();
   for (std::int64_t at = 0; (at = lseek(file.get(), at, SEEK_DATA)) >= 0; at += kCachePieceBytes) {
