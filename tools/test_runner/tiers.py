@@ -126,8 +126,8 @@ SCRIPTS = {
     "test_market_moves.py": soak(),
     "test_member_names.py": soak(),
     # In these four, each part meets each other part of the other release.
-    "test_mixed_releases.py": soak(*(f"test_programs_keep_working[{a}_A-{b}_B-{coordinator}_coordinator-{edge}_edge]" for a, b, coordinator, edge in
-                                     map(str.split, ("old old new new", "old new new old", "new old old new", "new new old old")))),
+    "test_mixed_releases.py": soak("test_programs_keep_working[old_A-old_B-new_coordinator-new_edge]", "test_programs_keep_working[old_A-new_B-new_coordinator-old_edge]",
+                                   "test_programs_keep_working[new_A-old_B-old_coordinator-new_edge]", "test_programs_keep_working[new_A-new_B-old_coordinator-old_edge]"),
     "test_old_clusters.py": soak(),
     "test_one_operator.py": rest_but_soak("test_without_the_nodes_rule_the_test_finds_thefts", "test_without_the_auth_services_rule_the_test_finds_thefts",
                                           "test_without_the_coordinators_rule_the_test_finds_thefts", "test_without_the_rule_on_wallets_the_test_finds_thefts"),
