@@ -72,9 +72,11 @@ SbeServerConfig WithShares(SbeServerConfig sbe_config, CustomerShares& shares) {
 
 }  // namespace
 
-ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr<NodeKeys> keys,
-                                 std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config)
-    : config_(role->config()),
+ExchangeProcess::ExchangeProcess(FileDescriptor directory_lock, std::unique_ptr<NodeRole> role,
+                                 std::unique_ptr<NodeKeys> keys, std::unique_ptr<AuditLog> audit,
+                                 const SbeServerConfig& sbe_config)
+    : directory_lock_(std::move(directory_lock)),
+      config_(role->config()),
       options_(role->options()),
       clock_(LogTimeWatch::ReadCourse(config_.data_directory)),
       membership_(role->MakeMembership(leadership_)),

@@ -25,6 +25,7 @@
 #include "auth/audit/audit_log.h"
 #include "base/clock.h"
 #include "base/leadership.h"
+#include "base/os/posix_file.h"
 #include "base/os/smooth_clock.h"
 #include "base/status.h"
 #include "base/threads/event_ring.h"
@@ -99,8 +100,9 @@ class ExchangeProcess {
   // A query of this size asks for all accounts. Every real query is longer.
   static constexpr std::size_t kAccountsQueryBytes = 16;
 
-  ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr<NodeKeys> keys,
-                  std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config);
+  ExchangeProcess(FileDescriptor directory_lock, std::unique_ptr<NodeRole> role,
+                  std::unique_ptr<NodeKeys> keys, std::unique_ptr<AuditLog> audit,
+                  const SbeServerConfig& sbe_config);
   [[nodiscard]] SbeServerConfig WithFastPath(SbeServerConfig sbe_config);
   [[nodiscard]] Status MakeDevKeys(const AccountNumbers& absent);
   // The addresses of this process for clients of other clusters.
@@ -138,6 +140,7 @@ class ExchangeProcess {
   void AnnounceDeparture();
   [[nodiscard]] bool DrainGateways();
 
+  const FileDescriptor directory_lock_;  // first, so that it outlasts every store
   const ExchangeConfig config_;
   const RoleOptions options_;
   const SmoothClock clock_;

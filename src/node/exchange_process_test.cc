@@ -3,13 +3,18 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <cstdint>
 #include <filesystem>
+#include <future>
 
 #include "base/exit_codes.h"
 #include "base/os/data_directory.h"
+#include "base/os/lost_pages.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "node/standby/standby_log.h"
+#include "sequencer/directory_lock.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep {
@@ -87,6 +92,28 @@ TEST_F(ExchangeProcessTest, RefusesToStartWithoutItsLog) {
   EXPECT_THAT(Restart().message(), HasSubstr("is missing, although it existed"));
   config_.begin_anew = true;
   EXPECT_EQ(Restart().message(), "");
+}
+
+TEST_F(ExchangeProcessTest, HoldsItsDirectoryWhileItOpensTheStores) {
+  ASSERT_EQ(Restart().message(), "");
+  process_.reset();
+  const auto is_held = [this](std::int64_t for_ns) {
+    return !LockDataDirectory(data_.path(), SystemClock(), for_ns).has_value();
+  };
+  ASSERT_FALSE(is_held(0));
+
+  // This stops the start at the audit log's repair.
+  FileDescriptor writer = LockOutRepairs(data_part::kAuditLog.In(data_.path())).value();
+  auto started = std::async(std::launch::async, [this] { return Restart(); });
+  bool was_held = false;
+  for (int tries = 0; tries < 3'000 && !was_held; ++tries) {
+    started.wait_for(std::chrono::milliseconds(10));
+    was_held = is_held(100 * kNsPerMs);
+  }
+  EXPECT_TRUE(was_held);
+  writer = FileDescriptor();
+  EXPECT_EQ(started.get().message(), "");
+  EXPECT_TRUE(is_held(0));
 }
 
 TEST_F(ExchangeProcessTest, AFailedStartReleasesWhatItHasOpened) {

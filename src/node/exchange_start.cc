@@ -110,11 +110,8 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::OpenStores(
   }
   static const SystemClock system_clock;  // the process's own clock does not exist yet
   // Opening a store repairs its end, which would cut off what a running process is writing there.
-  if (const auto lock =
-          LockDataDirectory(config.data_directory, system_clock, kPreviousProcessWaitNs);
-      !lock) {
-    return std::unexpected(lock.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto lock, LockDataDirectory(config.data_directory, system_clock, kPreviousProcessWaitNs));
   LOCKSTEP_ASSIGN_OR_RETURN(auto keys,
                             NodeKeys::Open(config, config.dev && BeginsNewMarket(config)));
   LOCKSTEP_ASSIGN_OR_RETURN(
@@ -122,8 +119,8 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::OpenStores(
   if (const std::string& torn = audit->torn_tail(); !torn.empty()) {
     LogWarning("audit", "{}", torn);
   }
-  std::unique_ptr<ExchangeProcess> process(
-      new ExchangeProcess(std::move(role), std::move(keys), std::move(audit), sbe_config));
+  std::unique_ptr<ExchangeProcess> process(new ExchangeProcess(
+      std::move(lock), std::move(role), std::move(keys), std::move(audit), sbe_config));
   LOCKSTEP_RETURN_IF_ERROR(process->timeline_.Open());
   LOCKSTEP_RETURN_IF_ERROR(process->OpenHistory());
   return process;

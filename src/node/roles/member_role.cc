@@ -39,6 +39,7 @@ class MemberRole final : public ReplicaRole {
 
   std::unique_ptr<Sequencer> MakeSequencer(const LogParts& log) override {
     AeronOptions aeron = HealingAeronOptions(config_, log.clock);
+    aeron.caller_holds_lock = true;
     aeron.snapshot_gate = log.snapshot_gate;
     aeron.await_admission = [this](std::int64_t end) { return AwaitAdmission(end); };
     aeron.may_take_part = [this](std::int64_t end) { return node_->MayCanvass(end); };

@@ -96,6 +96,7 @@ class NodeRole {
       Leadership& /*leadership*/) const {
     return nullptr;
   }
+  // The process holds the data directory's lock, so the sequencer must not take it.
   [[nodiscard]] virtual std::unique_ptr<Sequencer> MakeSequencer(const LogParts& log) = 0;
   [[nodiscard]] virtual const SnapshotCounters& snapshot_counters(
       const EngineThread& engine) const {

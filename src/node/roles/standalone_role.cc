@@ -48,6 +48,7 @@ class StandaloneRole final : public NodeRole {
   std::unique_ptr<Sequencer> MakeSequencer(const LogParts& log) override {
     JournalOptions journal = config_.journal;
     journal.directory = config_.data_directory;
+    journal.caller_holds_lock = true;
     journal.keep_bytes = config_.event_keep_bytes;
     journal.clock = &log.clock;
     journal.snapshot_gate = log.snapshot_gate;

@@ -14,11 +14,9 @@
 #include "base/os/data_directory.h"
 #include "base/state_machine.h"
 #include "base/status.h"
-#include "base/time_units.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
 #include "recovery/backup/log_chunk.h"
-#include "sequencer/directory_lock.h"
 #include "sequencer/kept_snapshots.h"
 #include "sequencer/snapshot_gate.h"
 
@@ -55,7 +53,6 @@ StandbySequencer::StandbySequencer(std::string data_directory, const Leadership&
           [](std::string_view text) { LogWarning("standby", "{}", text); }) {}
 
 Status StandbySequencer::Recover(StateMachine& state) {
-  LOCKSTEP_ASSIGN_OR_RETURN(lock_, LockDataDirectory(directory_, clock_, kNsPerSecond));
   LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
   const auto replayed = ReplayStandby(directory_, state);
   if (!replayed && replayed.error().code() == StatusCode::kCorruption) {

@@ -18,7 +18,6 @@
 
 #include "base/clock.h"
 #include "base/leadership.h"
-#include "base/os/posix_file.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/threads/waker.h"
@@ -34,7 +33,8 @@ namespace lockstep {
 
 class StandbySequencer final : public Sequencer {
  public:
-  // `leadership` must outlive the sequencer. `keep_bytes`: see KeptSnapshots.
+  // The caller holds the directory's lock. `leadership` must outlive the sequencer.
+  // `keep_bytes`: see KeptSnapshots.
   StandbySequencer(std::string data_directory, const Leadership& leadership,
                    DurabilityGate snapshot_gate, std::int64_t keep_bytes);
 
@@ -77,7 +77,6 @@ class StandbySequencer final : public Sequencer {
   const SystemClock clock_;
   const std::string directory_;
   const Leadership& leadership_;
-  FileDescriptor lock_;
   SnapshotStore snapshots_;
   SnapshotKeeper keeper_;
   std::optional<StandbyLogWriter> writer_;

@@ -56,12 +56,6 @@ Status CheckOptions(const AeronOptions& options) {
   return Status::Ok();
 }
 
-Status LockDirectory(const AeronOptions& options, FileDescriptor& lock) {
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      lock, LockDataDirectory(options.directory, *options.clock, options.lock_wait_ns));
-  return Status::Ok();
-}
-
 }  // namespace
 
 AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
@@ -86,7 +80,10 @@ Status AeronSequencer::Recover(StateMachine& state) {
   service_.SetStateMachine(state);
   LOCKSTEP_RETURN_IF_ERROR(CheckOptions(options_));
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(options_.directory));
-  LOCKSTEP_RETURN_IF_ERROR(LockDirectory(options_, lock_));
+  if (!options_.caller_holds_lock) {
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        lock_, LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns));
+  }
   LOCKSTEP_RETURN_IF_ERROR(service_.WatchAborts());
   LOCKSTEP_RETURN_IF_ERROR(CheckSpace(options_.directory, options_.segment_bytes));
   LOCKSTEP_RETURN_IF_ERROR(CheckDriverSpace(options_));

@@ -33,6 +33,7 @@ struct JournalOptions {
   // How long startup waits for the directory lock. If a process is killed just after it has forked
   // for a snapshot, the child holds the lock until it first runs, finds its parent gone and exits.
   std::int64_t lock_wait_ns = 3'000'000'000;
+  bool caller_holds_lock = false;  // the sequencer then takes none
   // Recover raises the state's rules number to this value (rules_activation.h). 0: no change.
   std::uint32_t rules = 0;
   // The position of an entry to skip (fatal_entry.h); -1: none.

@@ -112,8 +112,10 @@ Status JournalSequencer::Recover(StateMachine& state) {
 
 Status JournalSequencer::LockDirectory() {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(log_directory_));
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      lock_, LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns));
+  if (!options_.caller_holds_lock) {
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        lock_, LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns));
+  }
   // Segments that were never completed.
   return RemovePositionFiles(log_directory_, kSegmentTemporaryEnding);
 }

@@ -90,6 +90,7 @@ struct AeronOptions {
   std::int64_t halt_at_entry = -1;
   // How long startup waits for the directory lock.
   std::int64_t lock_wait_ns = 3'000'000'000;
+  bool caller_holds_lock = false;  // the sequencer then takes none
   AeronCores cores;
   // The max sleep of an idle thread that is not pinned to a core:
   std::int64_t idle_ns = 65'000'000;         // the consensus module
