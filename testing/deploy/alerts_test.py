@@ -17,7 +17,7 @@ import urllib.request
 from local_market import MEMBERS, Cluster, Exchange, lockstep, signed
 from local_processes import LOCKSTEP, Process, fetch, free_ports, wait_until
 from machine import Certificates, SettableClock, SmallDisk, StoppedThread, node_exporter, preloaded
-from monitoring import WINDOW, Monitoring
+from monitoring import Monitoring
 
 
 class Alerts(unittest.TestCase):
@@ -241,12 +241,11 @@ class ExchangeAlerts(Alerts):
         started = f'lockstep_start_time_seconds{{instance="{self.small.address}"}}'
 
         def restart():
-            wait_until(lambda: self.monitoring.query(started), "Prometheus has scraped the first process")
-            for restarts in range(3):
+            for _ in range(3):
+                before = wait_until(lambda: self.monitoring.query(started), "Prometheus has scraped the process")
                 self.small.process.kill()
                 self.small.process.start()
-                wait_until(lambda restarts=restarts: self.monitoring.query(f"changes({started}[{WINDOW}]) > {restarts}"),
-                           self.small.process.tail)
+                wait_until(lambda before=before: self.monitoring.query(started) not in ([], before), self.small.process.tail)
 
         self.fires(["LockstepRestarts"], restart, lambda: None)
 
@@ -258,11 +257,15 @@ class ExchangeAlerts(Alerts):
     def with_stopped_thread(self, alerts, thread):
         faults = []
 
+        def commands():
+            metrics = wait_until(lambda: fetch(f"http://{self.tolerant.address}/metrics"), self.tolerant.process.tail)
+            return float(re.search(r"^lockstep_gateway_commands_total (\S+)", metrics, re.MULTILINE)[1])
+
         def stop():
+            earlier = commands()
             faults.append(self.flood(self.tolerant))
             # The load generator cannot log on while the engine is stalled, so wait until its orders flow.
-            sent = f'rate(lockstep_gateway_commands_total{{instance="{self.tolerant.address}"}}[{WINDOW}]) > 1000'
-            wait_until(lambda: self.monitoring.query(sent), faults[0].tail)
+            wait_until(lambda: commands() > earlier + 10_000, faults[0].tail)
             faults.append(StoppedThread(self.tolerant.process, thread))
 
         self.fires(alerts, stop, lambda: (faults[0].kill(), faults[1].resume()))
